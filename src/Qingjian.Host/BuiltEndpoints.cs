@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.Extensions.FileProviders;
 using Microsoft.Extensions.Primitives;
 
@@ -20,11 +21,16 @@ internal sealed class BuiltEndpoints(EndpointDataSource[] mapped) : EndpointData
         app.DataSources.Add(all);
     }
 
-    /// <exception cref="InvalidOperationException">An endpoint does not say who may call it.</exception>
+    /// <exception cref="InvalidOperationException">An endpoint does not say who may call it, or would answer a refusal with 200.</exception>
     public static void DemandAccessRules(EndpointDataSource all)
     {
         var mute = all.Endpoints.OfType<RouteEndpoint>().Where(e => e.Metadata.GetMetadata<AccessRule>() is null).Select(e => e.DisplayName).ToList();
         if (mute.Count > 0)
             throw new InvalidOperationException($"Endpoints that do not say who may call them: {string.Join(", ", mute)}");
+        var unconverted = all.Endpoints.Where(e => e.Metadata.GetOrderedMetadata<IProducesResponseTypeMetadata>().Any(answer => CanRefuse(answer.Type))).ToList();
+        if (unconverted.Count > 0)
+            throw new InvalidOperationException($"Map these endpoints on a route group, which converts their refusals: {string.Join(", ", unconverted)}");
+
+        static bool CanRefuse(Type? type) => type == typeof(Refusal) || (type is { IsGenericType: true } && type.GetGenericTypeDefinition() == typeof(Outcome<>));
     }
 }

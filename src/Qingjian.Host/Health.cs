@@ -19,7 +19,7 @@ internal static class Health
         health.MapGet("/health/ready", Ready).Open();
         health.MapGet("/health/standby", Standby).Open();
         health.MapGet("/health", Ready).Open();
-        app.MapFallback("/health/{**path}", () => Problems.NotFound()).Open();
+        app.MapFallback("/health/{**path}", () => Refusal.NotFound.ToProblem()).Open();
     }
 
     private static async Task<IResult> Ready(HealthCheckService health, CancellationToken ct)

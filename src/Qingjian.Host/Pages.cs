@@ -37,7 +37,7 @@ internal static class Pages
     /// <summary>Every other address that is no API call is a page of the console or of the public site.</summary>
     public static void MapPages(this WebApplication app)
     {
-        app.MapFallback("/api/{**path}", () => Problems.NotFound()).Open();
+        app.MapFallback("/api/{**path}", () => Refusal.NotFound.ToProblem()).Open();
         app.MapFallback("/public/{**path}", (HttpRequest request) => Page(request, "public.html")).ForAll();
         app.MapFallback("/public", (HttpRequest request) => Page(request, "public.html")).ForAll();
         app.MapFallback("/field/{**path}", (HttpRequest request) => request.Path == "/field" ? TypedResults.Redirect("/field/") : Page(request, "field.html"))

@@ -23,7 +23,7 @@ internal static class RoleRoutes
                 if (servesPublic && request.Path == "/")
                     return TypedResults.Redirect("/public").ExecuteAsync(http);
                 if (!servesPublic || !Array.Exists(PublicSite, door => request.Path.StartsWithSegments(door)))
-                    return Problems.NotFound().ExecuteAsync(http);
+                    return Refusal.NotFound.ExecuteAsync(http);
                 // Nobody is signed in here, whatever he brings from the console.
                 request.Headers.Remove("Cookie");
                 request.Headers.Remove("Authorization");

@@ -177,8 +177,8 @@ public static class RegistryModule
         ExportSource.Map(sources);
         EnterpriseActions.Map(sources);
         OutletActions.Map(sources, app.MapGroup("/api/outlets").WithTags("sources"));
-        app.MapGet("/api/zones", ShowZones.Handle).Requires(Permission.ReadSources).WithTags("places").WithSummary("声功能区或饮用水水源保护区");
-        app.MapGet("/api/rivers", ShowRivers.Handle).Requires(Permission.ReadSources).WithTags("places").WithSummary("水系河段，或某处上游的河段");
+        app.MapGroup("/api").MapGet("/zones", ShowZones.Handle).Requires(Permission.ReadSources).WithTags("places").WithSummary("声功能区或饮用水水源保护区");
+        app.MapGroup("/api").MapGet("/rivers", ShowRivers.Handle).Requires(Permission.ReadSources).WithTags("places").WithSummary("水系河段，或某处上游的河段");
         var entries = app.MapGroup("/api/entries").WithTags("sources");
         ReadEntries.Map(sources, entries);
         EntryActions.Map(sources, entries);
@@ -199,7 +199,7 @@ public static class RegistryModule
         bodies.MapPost("/{id}/contact", ShowContact.Handle).Requires(Permission.ReadPeople).WithSummary("查看第三方机构的完整联系方式");
         bodies.MapGet("/{id}/customers", ListCustomers.Handle).Requires(Permission.ReadCases).WithSummary("第三方机构服务的企业");
         bodies.MapWorkflow(ThirdPartyStateMachine.Table, ListThirdParties.Definition);
-        app.MapGet("/api/public/barred", PublicBars.Handle).Open().WithTags("public").WithSummary("列出禁入的第三方机构");
+        app.MapGroup("/api").MapGet("/public/barred", PublicBars.Handle).Open().WithTags("public").WithSummary("列出禁入的第三方机构");
         ListDisclosures.Map(app.MapGroup("/api/disclosures").WithTags("sources"));
         var grids = app.MapGroup("/api/grids").WithTags("people");
         GridActions.Map(grids);

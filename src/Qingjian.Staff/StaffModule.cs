@@ -32,7 +32,7 @@ public static class StaffModule
     /// <summary>The room's endpoints.</summary>
     public static void MapStaff(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/equipment-kinds", (EquipmentLaw law) => TypedResults.Ok(law.Now.Equipment))
+        app.MapGroup("/api").MapGet("/equipment-kinds", (EquipmentLaw law) => TypedResults.Ok(law.Now.Equipment))
             .Requires(Permission.ReadPeople)
             .WithTags("equipment")
             .WithSummary("装备的种类");

@@ -21,7 +21,7 @@ internal static class ShowElement
         IReadOnlyList<SiteAssessment> Sites
     );
 
-    public static async Task<Results<Ok<Board>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Board>> Handle(
         [AsParameters] Asked asked,
         ISites sites,
         ElementLaw law,
@@ -34,12 +34,12 @@ internal static class ShowElement
     {
         var kind = asked.Kind?.Value ?? SiteKind.Noise;
         if (kind is SiteKind.Air or SiteKind.Water)
-            return Refusal.OfField("element-elsewhere", "kind", "空气和地表水另有专门的评价，请选择其他要素。").ToProblem();
+            return Refusal.OfField("element-elsewhere", "kind", "空气和地表水另有专门的评价，请选择其他要素。");
         var network = factors.Of(kind);
         var sampled = network.EveryHours is null;
         var (usual, max) = sampled ? (DaySpan.OfSamples / 4, DaySpan.OfSamples) : (UsualDays, DaySpan.OfHours);
         if (!DaySpan.Of(asked.From, asked.To ?? BeijingTime.DayOf(clock.GetUtcNow()), usual, max).Try(out var days, out var why))
-            return why.ToProblem();
+            return why;
 
         var area = DivisionScope.Prefix(asked.Division ?? "");
         var found = new List<SiteAssessment>();
@@ -64,7 +64,7 @@ internal static class ShowElement
                 found.Add(new(site, "这段时间没有数据"));
         }
         var rules = found.Select(each => law.RuleOf(each.Site, each.On ?? days.To)).OfType<ElementLaw.Rule>().Distinct();
-        return TypedResults.Ok(new Board(kind, days.From, days.To, [.. rules], GradesOf(kind, law, days.To), found));
+        return new Board(kind, days.From, days.To, [.. rules], GradesOf(kind, law, days.To), found);
 
         // The last night ends on the next day. Where samples are the rule, hours are looked for in the last days alone.
         Task<IReadOnlyList<SiteReading>> Read(AmbientSite site, SitePeriod period) =>

@@ -53,8 +53,8 @@ internal sealed class CompareEmissions(
         IReadOnlyList<RankRelation> ByDay
     );
 
-    public async Task<Results<Ok<Answer>, ProblemHttpResult>> Read(Asked asked, CancellationToken ct) =>
-        (await Of(asked, ct)).Try(out var found, out var why) ? TypedResults.Ok(found) : why.ToProblem();
+    public async Task<Outcome<Answer>> Read(Asked asked, CancellationToken ct) =>
+        (await Of(asked, ct)).Try(out var found, out var why) ? found : why;
 
     public async Task<Outcome<Answer>> Of(Asked asked, CancellationToken ct)
     {

@@ -5,7 +5,7 @@ internal static class ExportEmissions
 {
     private sealed record Row(string Group, string Name, IReadOnlyList<decimal?> Months, decimal? Sum = null);
 
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<FileStreamHttpResult>> Handle(
         [AsParameters] CompareEmissions.Asked asked,
         [AsParameters] SheetRequest sheet,
         CompareEmissions compare,
@@ -13,7 +13,7 @@ internal static class ExportEmissions
     )
     {
         if (!(await compare.Of(asked, ct)).Try(out var found, out var why))
-            return why.ToProblem();
+            return why;
         var industries = found.Industries.Where(line => string.IsNullOrEmpty(asked.Industry) || line.Key == asked.Industry).ToList();
         Row[] rows =
         [

@@ -43,6 +43,6 @@ internal static class EpisodesModule
         episodes.MapGet("/{id}/effect", ShowEffect.Handle).Requires(Permission.ReadReports).WithSummary("重污染天气应急的成效");
         episodes.MapWorkflow(EpisodeStateMachine.Table, ListEpisodes.Definition);
 
-        app.MapGet("/api/public/forecast", PublicForecast.Handle).Open().WithTags("public").WithSummary("公开的环境质量预报");
+        app.MapGroup("/api").MapGet("/public/forecast", PublicForecast.Handle).Open().WithTags("public").WithSummary("公开的环境质量预报");
     }
 }

@@ -18,7 +18,7 @@ internal static class ProposeEpisode
 
     internal sealed record Proposed(string Id);
 
-    public static async Task<Results<Ok<Proposed>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Proposed>> Handle(
         Request request,
         AmbientDb db,
         IDivisions divisions,
@@ -30,19 +30,19 @@ internal static class ProposeEpisode
     )
     {
         if ((FormFields.Validate(request) ?? Untimely(request, db.Now)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (
             divisions.Find(request.Division ?? db.Caller.DivisionCode) is not { Code.Length: 6 } area
             || !DivisionScope.Prefix(area.Code).StartsWith(db.Caller.Division, StringComparison.Ordinal)
         )
-            return Refusal.OfField("episode-area", "division", "请选择本辖区内的地区。").ToProblem();
+            return Refusal.OfField("episode-area", "division", "请选择本辖区内的地区。");
         var day = BeijingTime.DayOf(request.FromAt < db.Now ? request.FromAt : db.Now);
         var official = (await outlook.From(day, db.Now, ct))[area.Code].ToList();
         // Pollution that is forecast for the days after the proposed end is no ground.
         var meant = official.FindAll(each => BeijingTime.StartOf(each.Day) < request.UntilAt);
         var suggested = grading.Level(meant, day);
         if ((request.Level ?? suggested) is not { } level || !Enum.IsDefined(level))
-            return Refusal.OfField("episode-level", "level", "没有达到预警条件的正式预报；按会商意见提请的，请选择预警级别。").ToProblem();
+            return Refusal.OfField("episode-level", "level", "没有达到预警条件的正式预报；按会商意见提请的，请选择预警级别。");
         var year = db.Today.Year;
         // With the number taken others wait, so no two find the same time free.
         var episode = new Episode
@@ -65,10 +65,10 @@ internal static class ProposeEpisode
         if (await staging.Unfit(episode, episode.UntilAt, ct) is { } unfit)
         {
             await db.DiscardChanges();
-            return unfit.ToProblem();
+            return unfit;
         }
         await workflow.Commit(episode, workflow.BeginCreate(episode, "propose", $"{(episode.Recorded ? "补录" : "提请启动")}{level.InChinese()}预警", ct));
-        return TypedResults.Ok(new Proposed(episode.Id));
+        return new Proposed(episode.Id);
     }
 
     private static Refusal? Untimely(Request request, DateTimeOffset now) =>

@@ -33,16 +33,8 @@ internal static class ShowEffect
         string? ForecastId
     );
 
-    public static async Task<Results<Ok<Effect>, ProblemHttpResult>> Handle(
-        string id,
-        AmbientDb db,
-        IControlResults results,
-        IEmissionChanges emissions,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Effect>> Handle([ById<AmbientDb>] Episode episode, AmbientDb db, IControlResults results, IEmissionChanges emissions, CancellationToken ct)
     {
-        if (await db.Episodes.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } episode)
-            return Problems.NotFound();
         var (now, first) = (db.Now, BeijingTime.DayOf(episode.FromAt));
         var stages = episode
             .Stages.Where(stage => stage.To > stage.From)
@@ -67,8 +59,7 @@ internal static class ShowEffect
                 change => change.Factor,
                 change => new Plant(change.EnterpriseId, names[change.EnterpriseId], Math.Round(change.Usual, 1), Math.Round(change.Emitted, 1))
             );
-        return TypedResults.Ok(
-            new Effect(
+        return new Effect(
                 stages.ConvertAll(stage => new Stage(
                     stage.Level,
                     stage.From,
@@ -80,8 +71,7 @@ internal static class ShowEffect
                 BaselineDays,
                 [.. Pollutants.Select(each => new Pollutant(each.Name, each.Of(planned), [.. plants[each.Code]]))],
                 episode.ForecastId
-            )
-        );
+            );
     }
 
     private static decimal DaysSoFar(EpisodeStage stage, DateTimeOffset now) =>

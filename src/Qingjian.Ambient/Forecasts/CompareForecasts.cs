@@ -36,7 +36,7 @@ internal sealed class CompareForecasts(
     internal sealed record Answer(string Name, ForecastRules Rules, int Late, IReadOnlyList<Score> Scores, IReadOnlyList<OfDay> Days);
 
     /// <param name="from">First day that was forecast; a month before the last without it.</param>
-    public static Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    public static Task<Outcome<Answer>> Handle(
         string? division,
         DateOnly? from,
         DateOnly? to,
@@ -44,13 +44,13 @@ internal sealed class CompareForecasts(
         CancellationToken ct
     ) => compare.Of(division, from, to, ct);
 
-    private async Task<Results<Ok<Answer>, ProblemHttpResult>> Of(string? division, DateOnly? from, DateOnly? to, CancellationToken ct)
+    private async Task<Outcome<Answer>> Of(string? division, DateOnly? from, DateOnly? to, CancellationToken ct)
     {
         var last = to < db.Today ? to.Value : db.Today.AddDays(-1);
         if (last.Year < EarliestYear || from > to || from > db.Today || last.DayNumber - from?.DayNumber >= MaxDays)
-            return Refusal.OfField("forecast-days", "from", $"请选择已经过去的一段日期，一次最多{MaxDays}天。").ToProblem();
+            return Refusal.OfField("forecast-days", "from", $"请选择已经过去的一段日期，一次最多{MaxDays}天。");
         if (!(await areas.Of(division, ct)).Try(out var area, out var why))
-            return why.ToProblem();
+            return why;
         var first = from ?? last.AddMonths(-1);
         var entered = await db
             .OfficialForecasts.AsNoTracking()
@@ -63,7 +63,7 @@ internal sealed class CompareForecasts(
             .Select(day => new OfDay(day.Day, day.Air, grading.IsHeavy(day.Air.Index, day.Day), [.. All(day)]))
             .ToList();
         var late = entered.Sum(each => each.Wordings.Count(said => said.At > rules.On(each.Day).Body.Deadline(each.Day, 0)));
-        return TypedResults.Ok(new Answer(area.Name, rules.On(last).Body, late, [.. Scores(days)], days));
+        return new Answer(area.Name, rules.On(last).Body, late, [.. Scores(days)], days);
 
         IEnumerable<Said> All(AirOfDay day) =>
             Enumerable.Range(0, OfficialForecast.MaxLead + 1).Select(lead => CompareDay(official[day.Day], lead, day)).OfType<Said>();

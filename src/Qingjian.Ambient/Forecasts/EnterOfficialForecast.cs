@@ -7,7 +7,7 @@ internal static class EnterOfficialForecast
 
     internal sealed record Entered(IReadOnlyList<string> Ids);
 
-    public static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Entered>> Handle(
         Request request,
         AmbientDb db,
         ForecastReader reader,
@@ -20,11 +20,11 @@ internal static class EnterOfficialForecast
             || request.Days.Any(line => line is null)
             || request.Days.CountBy(line => line.Day).Any(same => same.Value > 1)
         )
-            return Refusal.OfField("forecast-days", "days", $"请填写1至{OfficialForecast.MaxLead + 1}天的预报，每天一行。").ToProblem();
+            return Refusal.OfField("forecast-days", "days", $"请填写1至{OfficialForecast.MaxLead + 1}天的预报，每天一行。");
         List<Refusal> faults = [];
         var forecasts = request.Days.Select(line => Read(request, line, reader, faults)).OfType<OfficialForecast>().ToList();
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         var first = forecasts[0];
         var known = await db
             .OfficialForecasts.Where(each =>
@@ -37,8 +37,7 @@ internal static class EnterOfficialForecast
             .ToListAsync(ct);
         if (forecasts.Find(each => known.Contains(each.Day)) is { } twice)
             return Refusal
-                .OfField("forecast-known", "days", $"{BeijingTime.InChinese(twice.Day)}的这份预报已经录入。有误的请打开它订正；是新一期的，请改发布时间。")
-                .ToProblem();
+                .OfField("forecast-known", "days", $"{BeijingTime.InChinese(twice.Day)}的这份预报已经录入。有误的请打开它订正；是新一期的，请改发布时间。");
         var work = workflow.BeginCreate(first, "enter", $"发布：{first.Wordings[0].InWords()}", ct).AddEvidenceDetail(first.Wordings[0]);
         foreach (var other in forecasts.Skip(1))
             work.Create(other, "enter", $"发布：{other.Wordings[0].InWords()}", other.Wordings[0]);
@@ -48,9 +47,9 @@ internal static class EnterOfficialForecast
         }
         catch (DbUpdateException)
         {
-            return Problems.ChangedByOther();
+            return Refusal.ChangedByOther;
         }
-        return TypedResults.Ok(new Entered(forecasts.ConvertAll(each => each.Id)));
+        return new Entered(forecasts.ConvertAll(each => each.Id));
     }
 
     // A fault of the head is told once, and that of a line with its day.

@@ -50,7 +50,7 @@ internal static class ForecastsModule
         var official = app.MapGroup("/api/official-forecasts").WithTags("forecasts");
         official.MapPost("/", EnterOfficialForecast.Handle).Requires(Permission.WriteReports).WithSummary("录入正式预报");
         official.MapWorkflow(OfficialForecastStateMachine.Table, OfficialForecastStateMachine.Definition);
-        app.MapGet("/api/screen/forecast", Outlook).Requires(Permission.ReadDuty).WithTags("screen").WithSummary("驾驶舱：空气质量预报");
+        app.MapGroup("/api").MapGet("/screen/forecast", Outlook).Requires(Permission.ReadDuty).WithTags("screen").WithSummary("驾驶舱：空气质量预报");
     }
 
     private static Task<List<OfficialOutlook.Area>> Outlook(OfficialOutlook outlook, CancellationToken ct) => outlook.Now(ct);

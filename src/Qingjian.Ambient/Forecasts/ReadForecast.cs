@@ -12,14 +12,12 @@ internal static class ReadForecast
 
     private static readonly Func<Forecast, ListForecasts.Row> View = ListForecasts.View.Compile();
 
-    public static async Task<Results<Ok<File>, ProblemHttpResult>> Handle(string id, AmbientDb db, ISites sites, CancellationToken ct)
+    public static Outcome<File> Handle([ById<AmbientDb>] Forecast forecast, ISites sites)
     {
-        if (await db.Forecasts.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } forecast)
-            return Problems.NotFound();
         var factors =
             from curve in forecast.Curves
             join factor in sites.FactorsOf(forecast.Kind) on curve.Code equals factor.Code
             select new Factor(factor, curve);
-        return TypedResults.Ok(new File(View(forecast), forecast.SiteIds.Count, [.. factors]));
+        return new File(View(forecast), forecast.SiteIds.Count, [.. factors]);
     }
 }

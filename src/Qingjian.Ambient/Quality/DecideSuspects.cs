@@ -23,7 +23,7 @@ internal static class DecideSuspects
 
     internal sealed record Undoing(string DecisionId, [FormField("理由", MaxLength = 500)] string Reason);
 
-    public static async Task<Results<Ok<Decided>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Decided>> Handle(
         string id,
         Request request,
         SuspectMatters matters,
@@ -34,9 +34,9 @@ internal static class DecideSuspects
     {
         var seenAt = request.SeenAt ?? db.Now;
         if (await matters.Find(id, ct) is not { Site: var site } matter)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if ((site.NotKeptBy(db.Caller) ?? FormFields.Validate(request)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var meant = (
             from day in matter.Days
             where !(day.Day < request.From) && !(day.Day > request.To)
@@ -53,7 +53,7 @@ internal static class DecideSuspects
             select (Row: row, Codes: codes)
         ).ToList();
         if (reviewed.Count == 0)
-            return Refusal.Of("suspect-none", "所选日期和因子没有待核实的数值，可能已经有人核实，请刷新页面。").ToProblem();
+            return Refusal.Of("suspect-none", "所选日期和因子没有待核实的数值，可能已经有人核实，请刷新页面。");
         var decision = new SuspectDecision
         {
             Id = NewId.Make(),
@@ -74,11 +74,11 @@ internal static class DecideSuspects
             row.Review(codes, decision.Valid, decision.ByName, decision.At, decision.Reason, decision.Id);
         await db.Commit(new AuditRecord(decision.Valid ? "site.confirm" : "site.void", "site", site.Id, Said(site, decision)) { Reason = decision.Reason }, ct);
         live.Raise(Site.Topic);
-        return TypedResults.Ok(new Decided(decision.Id, decision.Hours));
+        return new Decided(decision.Id, decision.Hours);
     }
 
     /// <summary>Values that were replaced or reviewed since stay as they are.</summary>
-    public static async Task<Results<NoContent, ProblemHttpResult>> Undo(
+    public static async Task<Refusal?> Undo(
         string id,
         Undoing request,
         SuspectMatters matters,
@@ -88,11 +88,11 @@ internal static class DecideSuspects
     )
     {
         if (await matters.Find(id, ct) is not { Site: var site } matter)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if ((site.NotKeptBy(db.Caller) ?? FormFields.Validate(request)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (matter.Decisions.FirstOrDefault(each => each.Id == request.DecisionId) is not { Undone: null } decision)
-            return Refusal.Of("suspect-undone", "没有这次核实，或者它已经撤销，请刷新页面。").ToProblem();
+            return Refusal.Of("suspect-undone", "没有这次核实，或者它已经撤销，请刷新页面。");
         var (reason, days) = (UserInput.Text(request.Reason), new DaySpan(decision.FirstDay, decision.LastDay));
         db.Attach(decision);
         decision.Undone = $"{db.Caller.Name}于{BeijingTime.InChinese(db.Today)}撤销：{reason}";
@@ -104,7 +104,7 @@ internal static class DecideSuspects
         }
         await db.Commit(new AuditRecord("site.undo-review", "site", site.Id, $"撤销：{Said(site, decision)}") { Reason = reason }, ct);
         live.Raise(Site.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Task<List<SiteValues>> Hours(AmbientDb db, string siteId, DateTimeOffset from, DateTimeOffset until, CancellationToken ct) =>

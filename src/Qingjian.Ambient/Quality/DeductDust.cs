@@ -19,21 +19,13 @@ internal static class DeductDust
 
     internal sealed record Entered(string Id);
 
-    public static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(
-        Request request,
-        AmbientDb db,
-        Workflow<DustPeriod> workflow,
-        IDivisions divisions,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Entered>> Handle([Validated] Request request, AmbientDb db, Workflow<DustPeriod> workflow, IDivisions divisions, CancellationToken ct)
     {
-        if (FormFields.Validate(request, db.Today) is { } fault)
-            return fault.ToProblem();
         if (!DaySpan.Of(request.FirstDay, request.LastDay, 1, MaxDays).Try(out var days, out var why))
-            return Refusal.OfField("dust-days", "lastDay", why.Message).ToProblem();
+            return Refusal.OfField("dust-days", "lastDay", why.Message);
         var code = string.IsNullOrEmpty(request.Division) ? db.Caller.DivisionCode : request.Division;
         if (code.Length != 6 || divisions.Find(code) is not { } area || !code.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.OfField("dust-area", "division", "请选择本辖区或者其中的市、区县。").ToProblem();
+            return Refusal.OfField("dust-area", "division", "请选择本辖区或者其中的市、区县。");
         var stations = await db.Sites.AsNoTracking().Where(site => site.Kind == SiteKind.Air).ToListAsync(ct);
         if (
             stations
@@ -42,7 +34,7 @@ internal static class DeductDust
                 .FirstOrDefault(bar => bar is not null) is
             { } above
         )
-            return above.ToProblem();
+            return above;
         var standing = await db.Set<DustPeriod>().IgnoreQueryFilters().AsNoTracking().Where(each => each.State == DustPeriodState.Deducted).ToListAsync(ct);
         if (
             standing.Find(each =>
@@ -50,7 +42,7 @@ internal static class DeductDust
             ) is
             { } known
         )
-            return Refusal.OfField("dust-known", "firstDay", $"{known.Said()}已经扣除，请只登记其余的日期，或者先撤销那一条。").ToProblem();
+            return Refusal.OfField("dust-known", "firstDay", $"{known.Said()}已经扣除，请只登记其余的日期，或者先撤销那一条。");
         var period = new DustPeriod
         {
             Id = NewId.Make(),
@@ -62,6 +54,6 @@ internal static class DeductDust
             EnteredAt = db.Now,
         };
         await workflow.Commit(period, workflow.BeginCreate(period, "deduct", "登记并扣除", ct));
-        return TypedResults.Ok(new Entered(period.Id));
+        return new Entered(period.Id);
     }
 }

@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Quality;
 /// <summary>The class of each section and month as a file.</summary>
 internal static class ExportWater
 {
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<FileStreamHttpResult>> Handle(
         string? division,
         int? year,
         [AsParameters] SheetRequest sheet,
@@ -14,7 +14,7 @@ internal static class ExportWater
     )
     {
         if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.Of(division, ct)).Try(out var area, out why))
-            return why.ToProblem();
+            return why;
         var found = await water.Of(area, period, ct);
         var columns = new SheetColumns<ShowWater.Line> { ["river"] = new("水体", row => row.River), ["name"] = new("断面", row => row.Name, 24) };
         foreach (var (at, month) in found.Months.Index())

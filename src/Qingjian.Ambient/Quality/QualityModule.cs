@@ -41,6 +41,6 @@ internal static class QualityModule
         dust.MapPost("/", DeductDust.Handle).Requires(Permission.ReviewData).WithSummary("登记沙尘天气并扣除");
         dust.MapWorkflow(DustPeriodStateMachine.Table, DustPeriodStateMachine.Definition);
         PublicQuality.Map(app.MapGroup("/api/public/quality").WithTags("public"));
-        app.MapGet("/api/screen/quality", ScreenQuality.Handle).Requires(Permission.ReadDuty).WithTags("screen").WithSummary("驾驶舱：环境质量");
+        app.MapGroup("/api").MapGet("/screen/quality", ScreenQuality.Handle).Requires(Permission.ReadDuty).WithTags("screen").WithSummary("驾驶舱：环境质量");
     }
 }

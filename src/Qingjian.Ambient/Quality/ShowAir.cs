@@ -32,14 +32,14 @@ internal sealed class ShowAir(QualityAreas areas, AirHours hours, SiteDays days,
 
     public static void Map(RouteGroupBuilder air)
     {
-        air.MapGet("/now", async (string? division, ShowAir show, CancellationToken ct) => (await show.OfNow(division, ct)).ToAnswer())
+        air.MapGet("/now", async (string? division, ShowAir show, CancellationToken ct) => (await show.OfNow(division, ct)))
             .Requires(Permission.ReadReports)
             .WithSummary("当前空气质量");
         air.MapGet("/hours", ([AsParameters] Where where, DateOnly day, ShowAir show, CancellationToken ct) => show.OfDay(where, day, ct))
             .Requires(Permission.ReadReports)
             .WithSummary("各空气站点的小时空气质量");
         air.MapGet("/year", async ([AsParameters] Where where, int? year, ShowAir show, CancellationToken ct) =>
-                (await show.OfYear(where, year, ct)).ToAnswer()
+                (await show.OfYear(where, year, ct))
             )
             .Requires(Permission.ReadReports)
             .WithSummary("一年的空气质量");
@@ -54,12 +54,10 @@ internal sealed class ShowAir(QualityAreas areas, AirHours hours, SiteDays days,
         return new Now(await hours.Now(area, ct), evaluation.Factors(today), evaluation.Grades(today), law.Rules(today).Body.Advice);
     }
 
-    private async Task<Results<Ok<IReadOnlyList<AirOfHour>>, ProblemHttpResult>> OfDay(Where where, DateOnly day, CancellationToken ct) =>
+    private async Task<Outcome<IReadOnlyList<AirOfHour>>> OfDay(Where where, DateOnly day, CancellationToken ct) =>
         QualityPeriod.ReadYear(day.Year, clock.GetUtcNow()).Try(out _, out var why) && (await Choose(where, ct)).Try(out var chosen, out why)
-            ? TypedResults.Ok(
-                await hours.Of(chosen.Area?.StationsOn(day) ?? chosen.Stations, BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)), ct)
-            )
-            : why.ToProblem();
+            ? await hours.Of(chosen.Area?.StationsOn(day) ?? chosen.Stations, BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)), ct)
+            : why;
 
     private async Task<Outcome<Year>> OfYear(Where where, int? year, CancellationToken ct)
     {
@@ -91,7 +89,7 @@ internal sealed class ShowAir(QualityAreas areas, AirHours hours, SiteDays days,
         );
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
+    private static async Task<Outcome<FileStreamHttpResult>> Export(
         [AsParameters] Where where,
         int? year,
         [AsParameters] SheetRequest sheet,
@@ -100,7 +98,7 @@ internal sealed class ShowAir(QualityAreas areas, AirHours hours, SiteDays days,
     )
     {
         if (!(await show.OfYear(where, year, ct)).Try(out var found, out var why))
-            return why.ToProblem();
+            return why;
         SheetColumns<AirOfDay> columns = new()
         {
             ["day"] = new("日期", row => row.Day, 12),

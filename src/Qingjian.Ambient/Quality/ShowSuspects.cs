@@ -79,7 +79,7 @@ internal static class ShowSuspects
         ["decidedAt"] = new("上次核实") { EmptyText = "暂无" },
     };
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> One(
+    public static async Task<Outcome<View>> One(
         string id,
         SuspectMatters matters,
         QualityAreas areas,
@@ -91,12 +91,11 @@ internal static class ShowSuspects
     {
         var now = db.Now;
         if (await matters.Find(id, ct) is not { } matter)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var row = RowOf(matter, matters, areas);
         var factors = air.Factors(db.Today).IntersectBy(row.Factors.Split('、'), factor => factor.Name).ToList();
         List<OfDay> days = [.. matter.Days.Select(day => new OfDay(day.Day, day.Suspects))];
-        return TypedResults.Ok(
-            new View(
+        return new View(
                 row,
                 RuleOf(matter.Cause, law.On(row.LastDay), factors),
                 factors,
@@ -104,8 +103,7 @@ internal static class ShowSuspects
                 [.. matter.Decisions.Select(Decision.Of)],
                 matter.Site.NotKeptBy(db.Caller)?.Message,
                 now
-            )
-        );
+            );
     }
 
     private static async Task<List<Row>> Rows(SuspectMatters matters, QualityAreas areas, Filter filter, CancellationToken ct) =>

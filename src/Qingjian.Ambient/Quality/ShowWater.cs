@@ -62,21 +62,21 @@ internal sealed class ShowWater(
             .WithSummary("一个断面的月度水质");
     }
 
-    private async Task<Results<Ok<Now>, ProblemHttpResult>> OfNow(string? division, CancellationToken ct)
+    private async Task<Outcome<Now>> OfNow(string? division, CancellationToken ct)
     {
         if (!(await areas.Of(division, ct)).Try(out var area, out var why))
-            return why.ToProblem();
+            return why;
         var placed =
             from each in await rivers.Now(area.Sites, ct)
             select new Placed(each.Site.Id, each.Site.Longitude, each.Site.Latitude, Foreign(each.Site), each.Now);
-        return TypedResults.Ok(new Now(area.Code, rivers.LastMonth.Name, [.. placed], evaluation.Grades(rivers.Today)));
+        return new Now(area.Code, rivers.LastMonth.Name, [.. placed], evaluation.Grades(rivers.Today));
     }
 
-    private async Task<Results<Ok<Year>, ProblemHttpResult>> OfYear(string? division, int? year, CancellationToken ct)
+    private async Task<Outcome<Year>> OfYear(string? division, int? year, CancellationToken ct)
     {
         if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.Of(division, ct)).Try(out var area, out why))
-            return why.ToProblem();
-        return TypedResults.Ok(await Of(area, period, ct));
+            return why;
+        return await Of(area, period, ct);
     }
 
     public async Task<Year> Of(QualityArea area, QualityPeriod period, CancellationToken ct)
@@ -125,20 +125,18 @@ internal sealed class ShowWater(
         }
     }
 
-    private async Task<Results<Ok<Month>, ProblemHttpResult>> OfSection(string id, string? key, CancellationToken ct)
+    private async Task<Outcome<Month>> OfSection(string id, string? key, CancellationToken ct)
     {
         if (await sites.Find(id, ct) is not { Kind: SiteKind.Water } section)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!QualityPeriod.Read(key, clock.GetUtcNow()).Try(out var period, out var why))
-            return why.ToProblem();
+            return why;
         var known = (await days.Of([section], period.From, period.End, ct))[id];
         var judged = rivers.Judged(section, known).ToList();
         var measured = evaluation
             .Factors(period.LawDay)
             .IntersectBy(judged.SelectMany(day => day.Water.Parts).Select(part => part.Code), factor => factor.Code);
-        return TypedResults.Ok(
-            new Month(section.Name, period.Name, evaluation.Of(section, period, known), judged, [.. measured], evaluation.Grades(period.LawDay))
-        );
+        return new Month(section.Name, period.Name, evaluation.Of(section, period, known), judged, [.. measured], evaluation.Grades(period.LawDay));
     }
 
     private static string? Foreign(AmbientSite site) => site.Purpose is not null ? null : site.Department;

@@ -46,7 +46,7 @@ internal static class ExportRanks
         ["polluting"] = new("主要污染指标", row => row.Polluting, 50),
     };
 
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<FileStreamHttpResult>> Handle(
         string? division,
         string? period,
         Word<Table>? table,
@@ -57,7 +57,7 @@ internal static class ExportRanks
     )
     {
         if (!(await ranks.Of(division, period, ct, keepDust is true)).Try(out var found, out var why))
-            return why.ToProblem();
+            return why;
         return await (
             table?.Value switch
             {

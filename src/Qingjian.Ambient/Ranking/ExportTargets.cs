@@ -19,7 +19,7 @@ internal static class ExportTargets
         ["say"] = new("说明", row => row.Track.Say, 70),
     };
 
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<FileStreamHttpResult>> Handle(
         string? division,
         int? year,
         [AsParameters] SheetRequest sheet,
@@ -30,7 +30,7 @@ internal static class ExportTargets
     )
     {
         if (!QualityPeriod.ReadYear(year, clock.GetUtcNow()).Try(out var period, out var why) || !(await areas.Of(division, ct)).Try(out var area, out why))
-            return why.ToProblem();
+            return why;
         var found = await targets.Of(area, period, await targets.TwoYears(area, period, ct), ct);
         Row[] rows =
         [

@@ -35,15 +35,15 @@ internal static class PublicBulletins
                 .ToListAsync(ct)
         );
 
-    private static async Task<Results<Ok<Whole>, ProblemHttpResult>> Read(string id, AmbientDb db, CancellationToken ct)
+    private static async Task<Outcome<Whole>> Read(string id, AmbientDb db, CancellationToken ct)
     {
         if (await Published(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } b)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var whole = new Whole(b.Id, b.Title, b.Number!, b.Agency!, b.IssuedAt!.Value, b.WithdrawnReason, "", null);
-        return TypedResults.Ok(b.State == QualityBulletinState.Issued ? whole with { Remarks = b.Remarks, Figures = b.Figures } : whole);
+        return b.State == QualityBulletinState.Issued ? whole with { Remarks = b.Remarks, Figures = b.Figures } : whole;
     }
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, AmbientDb db, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> Docx(string id, AmbientDb db, CancellationToken ct)
     {
         var found =
             from b in Published(db)
@@ -52,7 +52,7 @@ internal static class PublicBulletins
             select new { b.Title, kept.Docx };
         return await found.FirstOrDefaultAsync(ct) is { } paper
             ? TypedResults.File(paper.Docx, ReadPaper.DocxType, $"{paper.Title}.docx")
-            : Problems.NotFound();
+            : Refusal.NotFound;
     }
 
     private static IQueryable<QualityBulletin> Published(AmbientDb db) =>

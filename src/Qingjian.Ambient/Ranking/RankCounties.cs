@@ -16,8 +16,8 @@ internal sealed class RankCounties(
     TimeProvider clock
 )
 {
-    public async Task<Results<Ok<RankSheet>, ProblemHttpResult>> Read(string? division, string? period, bool keepDust, CancellationToken ct) =>
-        (await Of(division, period, ct, keepDust)).ToAnswer();
+    public async Task<Outcome<RankSheet>> Read(string? division, string? period, bool keepDust, CancellationToken ct) =>
+        await Of(division, period, ct, keepDust);
 
     public async Task<Outcome<RankSheet>> Of(string? division, string? key, CancellationToken ct, bool keepDust = false)
     {

@@ -20,16 +20,16 @@ internal static class SetTarget
     /// <param name="Level">1 for Ⅰ类.</param>
     internal sealed record OfWater(string SiteId, int Year, long Version, int? Level = null);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Air(OfAir request, AmbientDb db, QualityAreas areas, LiveSignals live, CancellationToken ct)
+    public static async Task<Refusal?> Air(OfAir request, AmbientDb db, QualityAreas areas, LiveSignals live, CancellationToken ct)
     {
         if (!QualityPeriod.ReadYear(request.Year, db.Now).Try(out var year, out var why))
-            return why.ToProblem();
+            return why;
         if (!(await areas.Of(request.Area, ct)).Try(out var area, out _) || area.Code != request.Area)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (request.FineParticles is < 1 or > MaxParticles)
-            return Refusal.OfField("target-particles", "fineParticles", $"浓度应在1至{MaxParticles}之间，请改正。").ToProblem();
+            return Refusal.OfField("target-particles", "fineParticles", $"浓度应在1至{MaxParticles}之间，请改正。");
         if (request.GoodDays < 1 || request.GoodDays > year.Length)
-            return Refusal.OfField("target-days", "goodDays", $"优良天数应在1至{year.Length}之间，请改正。").ToProblem();
+            return Refusal.OfField("target-days", "goodDays", $"优良天数应在1至{year.Length}之间，请改正。");
         var said =
             $"{area.Name}{year.Name}的空气质量目标：PM2.5 {request.FineParticles?.ToString(CultureInfo.InvariantCulture) ?? "不设"}，优良天数 {request.GoodDays?.ToString(CultureInfo.InvariantCulture) ?? "不设"}";
         return await Keep(
@@ -41,7 +41,7 @@ internal static class SetTarget
         );
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Water(
+    public static async Task<Refusal?> Water(
         OfWater request,
         AmbientDb db,
         ISites sites,
@@ -51,19 +51,19 @@ internal static class SetTarget
     )
     {
         if (!QualityPeriod.ReadYear(request.Year, db.Now).Try(out var year, out var why))
-            return why.ToProblem();
+            return why;
         if (await sites.Find(request.SiteId, ct) is not { Kind: SiteKind.Water } section || !section.Purposes.EverCounts)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var grade = water.Grades(year.LawDay).SkipLast(1).FirstOrDefault(each => each.Level == request.Level);
         if (request.Level is not null && grade is null)
-            return Refusal.OfField("target-class", "level", "请在Ⅰ类至Ⅴ类中选择。").ToProblem();
+            return Refusal.OfField("target-class", "level", "请在Ⅰ类至Ⅴ类中选择。");
         var said = $"{section.Name}{year.Name}的水质目标：{grade?.Name ?? "不设"}";
         return await Keep(new(section.Id, section.Division, request.Year, request.Version, said), target => target.WaterLevel = request.Level, db, live, ct);
     }
 
     private sealed record Change(string Subject, string Division, int Year, long Version, string Said);
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Keep(
+    private static async Task<Refusal?> Keep(
         Change change,
         Action<QualityTarget> set,
         AmbientDb db,
@@ -73,9 +73,9 @@ internal static class SetTarget
     {
         var target = await db.Set<QualityTarget>().FirstOrDefaultAsync(row => row.Year == change.Year && row.Subject == change.Subject, ct);
         if (target is not null && !target.SetFrom.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.Of("target-from-above", "这项目标是上级下达的，请由上级调整。").ToProblem();
+            return Refusal.Of("target-from-above", "这项目标是上级下达的，请由上级调整。");
         if ((target?.Version ?? 0) != change.Version)
-            return Problems.ChangedByOther();
+            return Refusal.ChangedByOther;
         if (target is null)
             db.Add(
                 target = new()
@@ -92,6 +92,6 @@ internal static class SetTarget
         target.SetFrom = target is { FineParticles: null, GoodDays: null, WaterLevel: null } ? target.Division : db.Caller.Division;
         await db.Commit(new AuditRecord("quality-target.set", "quality-target", target.Id, $"设定{change.Said}"), ct);
         live.Raise("quality-targets");
-        return TypedResults.NoContent();
+        return null;
     }
 }

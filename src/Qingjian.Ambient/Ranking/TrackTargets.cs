@@ -21,10 +21,10 @@ internal sealed class TrackTargets(
 
     internal sealed record Answer(int Year, DateOnly Until, IReadOnlyList<OfAir> Air, IReadOnlyList<OfWater> Water, IReadOnlyList<QualityGrade> Grades);
 
-    public async Task<Results<Ok<Answer>, ProblemHttpResult>> Read(string? division, int? year, CancellationToken ct) =>
+    public async Task<Outcome<Answer>> Read(string? division, int? year, CancellationToken ct) =>
         QualityPeriod.ReadYear(year, db.Now).Try(out var period, out var why) && (await areas.Of(division, ct)).Try(out var area, out why)
-            ? TypedResults.Ok(await Of(area, period, await TwoYears(area, period, ct), ct))
-            : why.ToProblem();
+            ? await Of(area, period, await TwoYears(area, period, ct), ct)
+            : why;
 
     /// <summary>The days of the sites that count, from the beginning of the year before.</summary>
     public async Task<ILookup<string, DayMeans>> TwoYears(QualityArea area, QualityPeriod period, CancellationToken ct) =>

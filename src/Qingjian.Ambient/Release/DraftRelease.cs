@@ -10,7 +10,7 @@ internal static class DraftRelease
 
     internal sealed record Drafted(string Id);
 
-    public static async Task<Results<Ok<Drafted>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Drafted>> Handle(
         Request request,
         AmbientDb db,
         IDivisions divisions,
@@ -20,14 +20,14 @@ internal static class DraftRelease
     {
         var (month, today, division) = (request.Month.AddDays(1 - request.Month.Day), db.Today, db.Caller.DivisionCode);
         if (month.Year < DaySpan.FirstYear || month >= today.AddDays(1 - today.Day))
-            return Refusal.OfField("release-month", "month", "请选择已经结束的月份。").ToProblem();
+            return Refusal.OfField("release-month", "month", "请选择已经结束的月份。");
         if (
             await db.Set<DataRelease>().AnyAsync(other => other.Division == division && other.Month == month && other.State != DataReleaseState.Withdrawn, ct)
         )
-            return Refusal.OfField("release-known", "month", "这个月已经有统一发布；需要更正的，请先撤销它。").ToProblem();
+            return Refusal.OfField("release-known", "month", "这个月已经有统一发布；需要更正的，请先撤销它。");
         var (since, until) = (BeijingTime.StartOf(month), BeijingTime.StartOf(month.AddMonths(1)));
         if (!await db.Values.AnyAsync(row => row.At >= since && row.At < until, ct))
-            return Refusal.OfField("release-empty", "month", "这个月没有监测数据，请先导入数据，或者另选月份。").ToProblem();
+            return Refusal.OfField("release-empty", "month", "这个月没有监测数据，请先导入数据，或者另选月份。");
         var release = new DataRelease
         {
             Id = NewId.Make(),
@@ -38,6 +38,6 @@ internal static class DraftRelease
             DraftedAt = db.Now,
         };
         await workflow.Commit(release, workflow.BeginCreate(release, "draft", "开始核对", ct));
-        return TypedResults.Ok(new Drafted(release.Id));
+        return new Drafted(release.Id);
     }
 }

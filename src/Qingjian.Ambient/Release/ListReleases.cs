@@ -42,10 +42,10 @@ internal static class ListReleases
         ["reason"] = new("差异原因", line => line.Outdated ? null : line.Explanation?.Reason, 50),
     };
 
-    public static async Task<Results<Ok<List<ReleaseLine>>, ProblemHttpResult>> Lines(string id, AmbientDb db, ComparePlaces compare, CancellationToken ct) =>
-        await Find(id, db, ct) is { } release ? TypedResults.Ok(await LinesOf(release, compare, ct)) : Problems.NotFound();
+    public static async Task<Outcome<List<ReleaseLine>>> Lines(string id, AmbientDb db, ComparePlaces compare, CancellationToken ct) =>
+        await Find(id, db, ct) is { } release ? await LinesOf(release, compare, ct) : Refusal.NotFound;
 
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
+    public static async Task<Outcome<FileStreamHttpResult>> Export(
         string id,
         [AsParameters] SheetRequest sheet,
         AmbientDb db,
@@ -61,7 +61,7 @@ internal static class ListReleases
                 new AuditRecord("data-release.export", "data-release", id, $"导出{release.Title}"),
                 ct
             )
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
     private static Task<DataRelease?> Find(string id, AmbientDb db, CancellationToken ct) =>
         db.Set<DataRelease>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);

@@ -8,7 +8,7 @@ internal static class ShowDifferences
 {
     internal sealed record View(DateOnly From, DateOnly To, ElementLaw.Rule Rule, IReadOnlyList<ReleaseLine> Lines);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<View>> Handle(
         string? division,
         DateOnly? from,
         DateOnly? to,
@@ -21,8 +21,8 @@ internal static class ShowDifferences
         var today = BeijingTime.DayOf(clock.GetUtcNow());
         var last = to ?? (from is null ? today.AddDays(-today.Day) : today);
         if (!DaySpan.Of(from, last, last.Day, DaySpan.OfHours).Try(out var days, out var why))
-            return why.ToProblem();
+            return why;
         var lines = (await compare.Shared(division, days, ct)).ConvertAll(place => ReleaseLine.Of(place, []));
-        return TypedResults.Ok(new View(days.From, days.To, ElementLaw.Rule.Of(law.On(days.From)), lines));
+        return new View(days.From, days.To, ElementLaw.Rule.Of(law.On(days.From)), lines);
     }
 }

@@ -18,30 +18,21 @@ internal static class ChangeSite
         SiteZone? Zone = null
     );
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
-        string id,
-        Request request,
-        AmbientDb db,
-        IDivisions divisions,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Handle([ById<AmbientDb>] Site site, Request request, AmbientDb db, IDivisions divisions, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Sites.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
-            return Problems.NotFound();
         if (site.NotKeptBy(db.Caller) is { } above)
-            return above.ToProblem();
+            return above;
         var (version, name, level, longitude, latitude, department, lake, keeper, method, zone) = request;
         var whole = new RegisterSite.Request(site.Code, name, site.Kind, level, site.Division, longitude, latitude, department, lake, keeper, method, zone);
         if (whole.Fault(divisions, db.Caller.Division) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (site.NotHandedOverBy(db.Caller, whole.Make().Department, await SetPurpose.Divisions(db, ct)) is { } ranked)
-            return ranked.ToProblem();
+            return ranked;
         db.ExpectVersion(site, version);
         var moved = level == site.Level ? "" : $"，事权由{site.Level.InChinese()}改为{level.InChinese()}";
         moved += department == site.Department ? "" : $"，监测部门由{site.Department}改为{department}";
-        await db.Commit(new AuditRecord("site.change", "site", id, $"修改点位{whole.Onto(site).Name}{moved}"), ct);
+        await db.Commit(new AuditRecord("site.change", "site", site.Id, $"修改点位{whole.Onto(site).Name}{moved}"), ct);
         live.Raise(Site.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -3,31 +3,21 @@ namespace Qingjian.Ambient.Sites;
 /// <summary>停用, 恢复使用. A closed site keeps its values and takes no more.</summary>
 internal static class CloseSite
 {
-    internal sealed record Request(long Version, bool Closed, [FormField("理由", MaxLength = 500)] string Reason);
+    internal sealed record Request(long Version, bool Closed, [FormField("理由", MaxLength = 500)] string Reason) : IRequest;
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
-        string id,
-        Request request,
-        AmbientDb db,
-        IStations stations,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Handle([ById<AmbientDb>(ChecksVersion = true)] Site site, Request request, AmbientDb db, IStations stations, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Sites.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
-            return Problems.NotFound();
         if (site.NotKeptBy(db.Caller) is { } above)
-            return above.ToProblem();
+            return above;
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (site.Closed == request.Closed)
-            return Refusal.Of("site-so-already", $"点位{(site.Closed ? "已经停用" : "正在使用")}，请刷新页面。").ToProblem();
-        db.ExpectVersion(site, request.Version);
+            return Refusal.Of("site-so-already", $"点位{(site.Closed ? "已经停用" : "正在使用")}，请刷新页面。");
         site.Closed = request.Closed;
         var (kind, word) = site.Closed ? ("site.close", "停用") : ("site.reopen", "恢复使用");
-        await db.Commit(new AuditRecord(kind, "site", id, $"{word}点位{site.Name}") { Reason = UserInput.Text(request.Reason) }, ct);
+        await db.Commit(new AuditRecord(kind, "site", site.Id, $"{word}点位{site.Name}") { Reason = UserInput.Text(request.Reason) }, ct);
         await stations.Refresh(ct);
         live.Raise(Site.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 }

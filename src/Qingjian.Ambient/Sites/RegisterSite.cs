@@ -73,7 +73,7 @@ internal static class RegisterSite
 
     internal sealed record Registered(string Id, SitePurpose? Purpose);
 
-    public static async Task<Results<Ok<Registered>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Registered>> Handle(
         Request request,
         AmbientDb db,
         IDivisions divisions,
@@ -83,16 +83,16 @@ internal static class RegisterSite
     )
     {
         if (request.Fault(divisions, db.Caller.Division) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var site = request.Make();
         if (await db.Sites.IgnoreQueryFilters().AnyAsync(other => other.Code == site.Code, ct))
-            return Refusal.OfField("site-known", "code", $"点位编码{site.Code}已经登记，请换一个编码。").ToProblem();
+            return Refusal.OfField("site-known", "code", $"点位编码{site.Code}已经登记，请换一个编码。");
         await purposes.Load(ct);
         if (purposes.Give(site, request.Purpose, request.PurposeFrom) is { } unfit)
-            return unfit.ToProblem();
+            return unfit;
         db.Sites.Add(site);
         await db.Commit(new AuditRecord("site.register", "site", site.Id, $"登记点位{site.Name}"), ct);
         live.Raise(Site.Topic);
-        return TypedResults.Ok(new Registered(site.Id, site.History().On(db.Today)));
+        return new Registered(site.Id, site.History().On(db.Today));
     }
 }

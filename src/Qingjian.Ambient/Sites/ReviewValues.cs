@@ -20,7 +20,7 @@ internal static class ReviewValues
     /// <param name="Values">How many it changed.</param>
     internal sealed record Reviewed(int Values);
 
-    public static async Task<Results<Ok<Reviewed>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Reviewed>> Handle(
         string id,
         Request request,
         AmbientDb db,
@@ -29,13 +29,13 @@ internal static class ReviewValues
     )
     {
         if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (site.NotKeptBy(db.Caller) is { } above)
-            return above.ToProblem();
+            return above;
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (request.From > request.To || (request.To - request.From).TotalDays > DaySpan.OfHours)
-            return Refusal.OfField("site-review-times", "from", $"开始时间应不晚于结束时间，一次最多{DaySpan.OfHours}天，请改正。").ToProblem();
+            return Refusal.OfField("site-review-times", "from", $"开始时间应不晚于结束时间，一次最多{DaySpan.OfHours}天，请改正。");
         var (reason, changed) = (UserInput.Text(request.Reason), 0);
         var rows = db.Values.Where(row => row.SiteId == id && row.Period == request.Period && row.At >= request.From && row.At <= request.To);
         foreach (var row in await rows.ToListAsync(ct))
@@ -46,12 +46,11 @@ internal static class ReviewValues
         }
         if (changed == 0)
             return Refusal
-                .OfField("site-review-none", "from", $"这段时间里所选因子没有{(request.Valid ? "审核无效" : "有效")}的数值，请核对时间和因子。")
-                .ToProblem();
+                .OfField("site-review-none", "from", $"这段时间里所选因子没有{(request.Valid ? "审核无效" : "有效")}的数值，请核对时间和因子。");
         var (kind, word) = request.Valid ? ("site.restore", "恢复有效") : ("site.void", "判为无效");
         await db.Commit(new AuditRecord(kind, "site", id, $"{site.Name}的{changed}个数值{word}") { Reason = reason }, ct);
         live.Raise(Site.Topic);
-        return TypedResults.Ok(new Reviewed(changed));
+        return new Reviewed(changed);
     }
 
     private static IEnumerable<string> Turned(SiteValues row, bool valid) =>

@@ -22,7 +22,7 @@ internal static class SendValues
     [StableSchema("ImpossibleValue")]
     internal sealed record Flawed(DateTimeOffset At, string Code);
 
-    public static async Task<Results<Ok<Taken>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Taken>> Handle(
         string id,
         Request request,
         AmbientDb db,
@@ -33,18 +33,18 @@ internal static class SendValues
     )
     {
         if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var network = law.Of(site.Kind);
         if ((Fault(request, network) ?? request.Rows.Select(row => gate.Bar(site, request.Period, row.At)).FirstOrDefault(bar => bar is not null)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var arrivals = request.Rows.Select(row => (row.At, Entry: EntryOf(row))).ToList();
         if (site.NotCorrectedBy(db.Caller) is { } above && await gate.Replaces(site, request.Period, arrivals, ct))
-            return above.ToProblem();
+            return above;
         await gate.Admit(site, request.Period, arrivals, ct);
         await db.Commit(new AuditRecord("site.values", "site", id, $"接收{site.Name}的{request.Rows.Count}条数据"), ct);
         live.Raise(Site.Topic);
         var impossible = from each in arrivals from pair in each.Entry.Values where pair.Value.Flaw is not null select new Flawed(each.At, pair.Key);
-        return TypedResults.Ok(new Taken([.. impossible]));
+        return new Taken([.. impossible]);
 
         ValueEntry EntryOf(Row row) =>
             new(ValueWay.Interface, db.Caller.Name, db.Now, "", row.Values.ToDictionary(pair => pair.Key, pair => network.Find(pair.Key)!.Read(pair.Value)!));

@@ -12,45 +12,33 @@ internal static class SetLogger
     /// <param name="Password">PW; null leaves the stored one as it is.</param>
     /// <param name="LabelsEnd">It labels hours by their end.</param>
     /// <param name="Units">By code of the factor, where it does not send in the unit of HJ 212.</param>
-    internal sealed record Request(long Version, string Mn, string? Password = null, bool LabelsEnd = false, IReadOnlyDictionary<string, string>? Units = null);
+    internal sealed record Request(long Version, string Mn, string? Password = null, bool LabelsEnd = false, IReadOnlyDictionary<string, string>? Units = null) : IRequest;
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
-        string id,
-        Request request,
-        AmbientDb db,
-        SiteLaw law,
-        IStations stations,
-        SecretBox secrets,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Handle([ById<AmbientDb>(ChecksVersion = true)] Site site, Request request, AmbientDb db, SiteLaw law, IStations stations, SecretBox secrets, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Sites.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
-            return Problems.NotFound();
         if (site.NotKeptBy(db.Caller) is { } above)
-            return above.ToProblem();
+            return above;
         var (mn, password) = (UserInput.Narrow(request.Mn).ToUpperInvariant(), request.Password?.Trim());
-        var audit = new AuditRecord("site.logger", "site", id, mn.Length == 0 ? $"取消{site.Name}的数采仪" : $"设置{site.Name}的数采仪{mn}");
+        var audit = new AuditRecord("site.logger", "site", site.Id, mn.Length == 0 ? $"取消{site.Name}的数采仪" : $"设置{site.Name}的数采仪{mn}");
         if (mn.Length == 0)
             (site.Mn, site.SealedPassword) = (null, null);
         else
         {
             if (Fault(mn, password, request, site, law.Of(site.Kind)) is { } fault)
-                return fault.ToProblem();
+                return fault;
             // Another program of the house may have registered it a moment ago.
             await stations.Refresh(ct);
-            if (stations.Find(mn) is { } other && other.MonitorId != id)
-                return Refusal.OfField("site-mn-known", "mn", $"MN {mn}已登记在企业或者其他点位，同一MN不能重复登记，请核对设备。").ToProblem();
+            if (stations.Find(mn) is { } other && other.MonitorId != site.Id)
+                return Refusal.OfField("site-mn-known", "mn", $"MN {mn}已登记在企业或者其他点位，同一MN不能重复登记，请核对设备。");
             if (mn != site.Mn)
-                audit.Publish(new MonitorRegistered(id, mn));
+                audit.Publish(new MonitorRegistered(site.Id, mn));
             (site.Mn, site.LabelsEnd, site.SentIn) = (mn, request.LabelsEnd, request.Units ?? new Dictionary<string, string>());
             site.SealedPassword = password is null ? site.SealedPassword : secrets.Seal(password);
         }
-        db.ExpectVersion(site, request.Version);
         await db.Commit(audit, ct);
         await stations.Refresh(ct);
         live.Raise(Site.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Refusal? Fault(string mn, string? password, Request request, Site site, SiteLaw.Network network)

@@ -15,22 +15,20 @@ internal static class SetPurpose
     );
 
     /// <param name="Entry">Its place among the site's entries, from 0.</param>
-    internal sealed record Withdrawal(long Version, int Entry, [FormField("理由", MaxLength = 500)] string Reason);
+    internal sealed record Withdrawal(long Version, int Entry, [FormField("理由", MaxLength = 500)] string Reason) : IRequest;
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, AmbientDb db, LiveSignals live, CancellationToken ct)
+    public static async Task<Refusal?> Handle([Validated] Request request, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
-        if (FormFields.Validate(request, db.Today) is { } fault)
-            return fault.ToProblem();
         var ids = request.SiteIds.Distinct().ToList();
         if (ids.Count is 0 or > Max)
-            return Refusal.OfField("site-purpose-sites", "siteIds", $"请勾选1至{Max}个点位。").ToProblem();
+            return Refusal.OfField("site-purpose-sites", "siteIds", $"请勾选1至{Max}个点位。");
         var sites = await db.Sites.AsNoTracking().Where(site => ids.Contains(site.Id)).OrderBy(site => site.Code).ToListAsync(ct);
         if (sites.Count < ids.Count)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var entry = new PurposeEntry(request.Purpose, request.From, UserInput.Line(request.Basis), db.Caller.Name, db.Now);
         var divisions = await Divisions(db, ct);
         if (sites.Select(site => Bar(site, entry, db, divisions) ?? site.NeedsDay(entry.From, db.Today)).FirstOrDefault(bar => bar is not null) is { } why)
-            return why.ToProblem();
+            return why;
         // What is sent twice is entered once.
         foreach (var site in sites.Where(site => site.Purposes is not [.., var last] || last with { At = entry.At } != entry))
         {
@@ -40,30 +38,21 @@ internal static class SetPurpose
             db.ChangeTracker.Clear();
         }
         live.Raise(Site.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Withdraw(
-        string id,
-        Withdrawal request,
-        AmbientDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Withdraw([ById<AmbientDb>(ChecksVersion = true)] Site site, Withdrawal request, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Sites.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
-            return Problems.NotFound();
         if (site.Purposes.ElementAtOrDefault(request.Entry) is not { Withdrawn: null } entry)
-            return Refusal.Of("site-purpose-gone", "没有这条设定，或者它已经撤回，请刷新页面。").ToProblem();
+            return Refusal.Of("site-purpose-gone", "没有这条设定，或者它已经撤回，请刷新页面。");
         if ((Bar(site, entry, db, await Divisions(db, ct)) ?? FormFields.Validate(request)) is { } why)
-            return why.ToProblem();
-        db.ExpectVersion(site, request.Version);
+            return why;
         var reason = UserInput.Text(request.Reason);
         var withdrawn = entry with { Withdrawn = $"{db.Caller.Name}于{BeijingTime.InChinese(db.Today)}撤回：{reason}" };
         site.Purposes = [.. site.Purposes.Select((each, at) => at == request.Entry ? withdrawn : each)];
-        await db.Commit(new AuditRecord("site.withdraw-purpose", "site", id, $"撤回{site.Name}的评价用途：{Said(entry)}") { Reason = reason }, ct);
+        await db.Commit(new AuditRecord("site.withdraw-purpose", "site", site.Id, $"撤回{site.Name}的评价用途：{Said(entry)}") { Reason = reason }, ct);
         live.Raise(Site.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 
     public static Task<List<string>> Divisions(AmbientDb db, CancellationToken ct) =>

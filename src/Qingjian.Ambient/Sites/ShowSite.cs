@@ -24,11 +24,11 @@ internal static class ShowSite
     /// <param name="Unit">That of this site's logger.</param>
     internal sealed record Sent(string Code, string Name, string Standard, string Unit, IReadOnlyList<string> Units);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, AmbientDb db, SiteLaw law, ElementLaw standards, CancellationToken ct)
+    public static async Task<Outcome<View>> Handle(string id, AmbientDb db, SiteLaw law, ElementLaw standards, CancellationToken ct)
     {
         var asked = db.Sites.AsNoTracking().Where(each => each.Id == id);
         if (await asked.FirstOrDefaultAsync(ct) is not { } site)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var network = law.Of(site.Kind);
         List<Sent> sending =
         [
@@ -38,8 +38,6 @@ internal static class ShowSite
             select new Sent(factor.Code, factor.Name, standard, site.SentIn.GetValueOrDefault(factor.Code, standard), factor.Units()),
         ];
         var (row, rule) = (await asked.Select(ListSites.View(db)).FirstAsync(ct), standards.RuleOf(site.Shown(db.Today), db.Today));
-        return TypedResults.Ok(
-            new View(row.With(site, db.Today), site.Version, rule, network.SystemType, site.LabelsEnd, sending, site.History().Presumed, site.Purposes)
-        );
+        return new View(row.With(site, db.Today), site.Version, rule, network.SystemType, site.LabelsEnd, sending, site.History().Presumed, site.Purposes);
     }
 }

@@ -24,32 +24,12 @@ internal static class ShowValues
 
     internal sealed record Origin(ValueWay Way, string By, DateTimeOffset At, string Note, IReadOnlyDictionary<string, Cell> Values);
 
-    public static async Task<Results<Ok<Course>, ProblemHttpResult>> Handle(
-        string id,
-        [AsParameters] Asked asked,
-        AmbientDb db,
-        SiteLaw law,
-        CancellationToken ct
-    )
-    {
-        if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
-            return Problems.NotFound();
-        return (await Read(site, asked, db, law, ct)).Try(out var course, out var why) ? TypedResults.Ok(course) : why.ToProblem();
-    }
+    public static async Task<Outcome<Course>> Handle([ById<AmbientDb>] Site site, [AsParameters] Asked asked, AmbientDb db, SiteLaw law, CancellationToken ct) => (await Read(site, asked, db, law, ct)).Try(out var course, out var why) ? course : why;
 
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
-        string id,
-        [AsParameters] Asked asked,
-        [AsParameters] SheetRequest sheet,
-        AmbientDb db,
-        SiteLaw law,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<FileStreamHttpResult>> Export([ById<AmbientDb>] Site site, [AsParameters] Asked asked, [AsParameters] SheetRequest sheet, AmbientDb db, SiteLaw law, CancellationToken ct)
     {
-        if (await db.Sites.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } site)
-            return Problems.NotFound();
         if (!(await Read(site, asked, db, law, ct)).Try(out var course, out var why))
-            return why.ToProblem();
+            return why;
         SheetColumns<Row> columns = new() { ["at"] = new(course.Period is SitePeriod.Hour ? "时段开始" : "采样时间", row => row.At, 20) };
         foreach (var factor in course.Factors)
             columns[factor.Code] = new(factor.Unit.Length > 0 ? $"{factor.Name}（{factor.Unit}）" : factor.Name, row =>
@@ -59,7 +39,7 @@ internal static class ShowValues
         // By these two the table can be imported again.
         columns["site"] = new("点位", _ => $"{site.Code} {site.Name}", 22);
         columns["meaning"] = new("时间含义", _ => course.Period is SitePeriod.Hour ? "小时开始" : "手工采样", 12);
-        var audit = new AuditRecord("site.export-values", "site", id, $"导出{site.Name}的数据 {course.Rows.Count} 条");
+        var audit = new AuditRecord("site.export-values", "site", site.Id, $"导出{site.Name}的数据 {course.Rows.Count} 条");
         return await sheet.Answer(
             $"{site.Name}{course.Period.InChinese()}",
             $"{course.From:yyyy-MM-dd}至{course.To:yyyy-MM-dd}",
@@ -71,7 +51,7 @@ internal static class ShowValues
     }
 
     /// <summary>All that was sent or said of one period, oldest first.</summary>
-    public static async Task<Results<Ok<List<Origin>>, ProblemHttpResult>> Origins(
+    public static async Task<Outcome<List<Origin>>> Origins(
         string id,
         Word<SitePeriod> period,
         DateTimeOffset at,
@@ -79,8 +59,8 @@ internal static class ShowValues
         CancellationToken ct
     ) =>
         await db.Values.AsNoTracking().FirstOrDefaultAsync(each => each.SiteId == id && each.Period == period.Value && each.At == at, ct) is { } row
-            ? TypedResults.Ok(row.Entries.Select(entry => new Origin(entry.Way, entry.By, entry.At, entry.Note, CellsOf([entry]))).ToList())
-            : Problems.NotFound();
+            ? row.Entries.Select(entry => new Origin(entry.Way, entry.By, entry.At, entry.Note, CellsOf([entry]))).ToList()
+            : Refusal.NotFound;
 
     private static async Task<Outcome<Course>> Read(Site site, Asked asked, AmbientDb db, SiteLaw law, CancellationToken ct)
     {

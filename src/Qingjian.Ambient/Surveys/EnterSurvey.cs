@@ -24,21 +24,11 @@ internal static class EnterSurvey
     [StableSchema("CreatedSurvey")]
     internal sealed record Entered(string Id);
 
-    public static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(
-        Request request,
-        AmbientDb db,
-        Workflow<Survey> workflow,
-        FileStore files,
-        IDivisions divisions,
-        IServiceScopeFactory scopes,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Entered>> Handle([Validated] Request request, AmbientDb db, Workflow<Survey> workflow, FileStore files, IDivisions divisions, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var file = request.FileIds is [{ } id] && await files.Find([id], ct) is [var found] ? found : null;
         if (!Came(request, file, files).Try(out var came, out var why) || !came.Cleaned(request.Datum, db.Now).Try(out var rows, out why))
-            return (request.Rows is null ? Refusal.OfField(why.Code, "fileIds", why.Message) : why).ToProblem();
+            return (request.Rows is null ? Refusal.OfField(why.Code, "fileIds", why.Message) : why);
         var track = rows.InColumns();
         await using var system = scopes.AsSystem();
         var spots = await system.ServiceProvider.GetRequiredService<MatchSpots>().Of(rows, track, request.Craft, request.WindFrom, ct);
@@ -74,7 +64,7 @@ internal static class EnterSurvey
         if (file is not null)
             work.Audit.AddEvidence("evidence.add", file.Sha256, file.Size);
         await workflow.Commit(survey, work);
-        return TypedResults.Ok(new Entered(survey.Id));
+        return new Entered(survey.Id);
     }
 
     private static Outcome<TrackRows> Came(Request request, StoredFile? file, FileStore files)

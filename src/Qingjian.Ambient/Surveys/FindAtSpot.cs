@@ -8,7 +8,7 @@ internal static class FindAtSpot
     /// <param name="Spot">Number of the hot spot.</param>
     internal sealed record Request(int Spot, string EnterpriseId);
 
-    public static async Task<Results<Ok<EnterOffsiteFinding.Entered>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<EnterOffsiteFinding.Entered>> Handle(
         string id,
         Request request,
         AmbientDb db,
@@ -18,19 +18,19 @@ internal static class FindAtSpot
     )
     {
         if (await db.Surveys.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } survey)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (survey.State is SurveyState.Withdrawn)
-            return Refusal.Of("survey-withdrawn", "这次走航已经作废，请用有效的走航登记发现。").ToProblem();
+            return Refusal.Of("survey-withdrawn", "这次走航已经作废，请用有效的走航登记发现。");
         var kept = await db.Set<SurveyTrack>().AsNoTracking().SingleAsync(each => each.Id == id, ct);
         if (
             kept.Spots.FirstOrDefault(each => each.Number == request.Spot) is not { } spot
             || spot.Sources.FirstOrDefault(each => each.EnterpriseId == request.EnterpriseId) is not { } matched
             || await sources.Enterprise(matched.EnterpriseId, ct) is not { } source
         )
-            return Refusal.Of("survey-source", "这处高值区没有这个来源，或者它不在您的管辖范围内，请刷新后重新选择。").ToProblem();
+            return Refusal.Of("survey-source", "这处高值区没有这个来源，或者它不在您的管辖范围内，请刷新后重新选择。");
         await db.ClaimUnique(["survey finding", id, $"{spot.Number}", source.Id], ct);
         if (await db.OffsiteFindings.AnyAsync(each => each.SurveyId == id && each.Spot == spot.Number && each.EnterpriseId == source.Id, ct))
-            return Refusal.Of("offsite-known", "这条发现已经登记，请刷新后打开它。").ToProblem();
+            return Refusal.Of("offsite-known", "这条发现已经登记，请刷新后打开它。");
         var unit = kept.Track.Columns.First(column => column.Name == spot.Factor).Unit;
         var finding = OffsiteFinding.At(
             source,
@@ -43,6 +43,6 @@ internal static class FindAtSpot
         );
         (finding.SurveyId, finding.Spot) = (id, spot.Number);
         await workflow.Commit(finding, workflow.BeginCreate(finding, "enter", "由高值区登记", ct).WithReason(finding.Text));
-        return TypedResults.Ok(new EnterOffsiteFinding.Entered(finding.Id));
+        return new EnterOffsiteFinding.Entered(finding.Id);
     }
 }

@@ -27,20 +27,20 @@ internal static class PreviewSurvey
     /// <param name="Fault">Why these columns make no track; null where they do.</param>
     internal sealed record View(string Region, IReadOnlyList<Column> Columns, Way? Track, string? Fault);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(Request request, AmbientDb db, FileStore files, CancellationToken ct)
+    public static async Task<Outcome<View>> Handle(Request request, AmbientDb db, FileStore files, CancellationToken ct)
     {
         if (await files.Find([request.FileId], ct) is not [var file])
-            return Refusal.Of("survey-file", "没有找到这个文件，请重新上传。").ToProblem();
+            return Refusal.Of("survey-file", "没有找到这个文件，请重新上传。");
         await using var content = files.Open(file);
         if (!TrackColumns.Read(content, request.Columns).Try(out var table, out var why))
-            return why.ToProblem();
+            return why;
         List<Column> columns = [.. table.Headings.Select(one => new Column(one.At, one.Name, one.Unit, one.Use, Samples(table, one)))];
         var region = db.Caller.Division.PadRight(6, '0');
         if (!TrackFile.Read(table).Try(out var came, out why) || !came.Cleaned(request.Datum, db.Now).Try(out var track, out why))
-            return TypedResults.Ok(new View(region, columns, null, why.Message));
+            return new View(region, columns, null, why.Message);
         var shown = track.Rows.Chunk((track.Rows.Count / MaxShown) + 1).Select(few => few[0]).Append(track.Rows[^1]);
         var way = new Way(track.Rows[0].At, track.Rows[^1].At, track.Rows.Count, track.Metres, Places(shown), track.Notes);
-        return TypedResults.Ok(new View(region, columns, way, null));
+        return new View(region, columns, way, null);
     }
 
     private static List<string> Samples(TrackColumns table, TrackHeading heading) =>

@@ -24,20 +24,10 @@ internal static class ReadOffsiteFinding
 
     public static View Of(OffsiteFinding f) => new(f.Id, f.Kind, f.EnterpriseId, f.EnterpriseName, f.Element, f.FoundAt, f.Text, f.ByName, f.State);
 
-    public static async Task<Results<Ok<Beside>, ProblemHttpResult>> Handle(
-        string id,
-        AmbientDb db,
-        FileStore files,
-        IQuickResponse response,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Beside>> Handle([ById<AmbientDb>] OffsiteFinding finding, AmbientDb db, FileStore files, IQuickResponse response, CancellationToken ct)
     {
-        if (await db.OffsiteFindings.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } finding)
-            return Problems.NotFound();
         var shown = (await files.Find(finding.FileIds, ct)).ToLookup(file => file.Type is "image/png" or "image/jpeg" or "image/webp", file => file.Id);
         var survey = await db.Surveys.Where(each => each.Id == finding.SurveyId).Select(each => each.Id).FirstOrDefaultAsync(ct);
-        return TypedResults.Ok(
-            new Beside([.. shown[true]], [.. shown[false]], survey, (await response.Of([OffsiteFinding.Pages + id], ct)).Values.FirstOrDefault())
-        );
+        return new Beside([.. shown[true]], [.. shown[false]], survey, (await response.Of([OffsiteFinding.Pages + finding.Id], ct)).Values.FirstOrDefault());
     }
 }

@@ -30,16 +30,15 @@ internal static class ReadSurvey
     );
 
     /// <param name="factor">Its name; without it the first that has a hot spot.</param>
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, string? factor, AmbientDb db, TracingLaw law, CancellationToken ct)
+    public static async Task<Outcome<View>> Handle(string id, string? factor, AmbientDb db, TracingLaw law, CancellationToken ct)
     {
         if (await db.Set<SurveyTrack>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { Track: var track } kept)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var wanted = factor ?? (kept.Spots is [var first, ..] ? first.Factor : null);
         var column = track.Columns.FirstOrDefault(each => each.Name == wanted) ?? track.Columns[0];
         var (rules, background) = (law.At(track.TimeOf(0)).Body, HotSpots.BackgroundOf(column));
         var made = await db.OffsiteFindings.AsNoTracking().Where(finding => finding.SurveyId == id).ToListAsync(ct);
-        return TypedResults.Ok(
-            new View(
+        return new View(
                 [.. track.Columns.Select(each => each.Name)],
                 new(column.Name, column.Unit),
                 background.Median,
@@ -55,8 +54,7 @@ internal static class ReadSurvey
                 ],
                 [.. kept.Spots.Where(spot => spot.Factor == column.Name).Select(Shown)],
                 kept.Notes
-            )
-        );
+            );
 
         Spot Shown(SurveySpot spot)
         {

@@ -16,7 +16,7 @@ internal sealed class BeginTrace(AmbientDb db, Workflow<SourceTrace> workflow, I
 
     internal sealed record Begun(string Id);
 
-    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Begun>> Handle(
         Request request,
         AmbientDb db,
         ISites sites,
@@ -26,22 +26,22 @@ internal sealed class BeginTrace(AmbientDb db, Workflow<SourceTrace> workflow, I
     )
     {
         if (await sites.Find(request.SiteId, ct) is not { } site)
-            return Refusal.OfField("tracing-site", "siteId", "请选择本辖区内的空气站或者河流断面。").ToProblem();
+            return Refusal.OfField("tracing-site", "siteId", "请选择本辖区内的空气站或者河流断面。");
         if (request.From.Year < 2000 || request.From > db.Now || request.Until <= request.From)
-            return Refusal.OfField("tracing-hours", "from", "开始时间要早于结束时间和现在，请改正。").ToProblem();
+            return Refusal.OfField("tracing-hours", "from", "开始时间要早于结束时间和现在，请改正。");
         var (since, rules) = (HourOf(request.From), law.At(request.From).Body);
         if ((request.Until - since).TotalHours > rules.Watching.LongestHours)
-            return Refusal.OfField("tracing-long", "until", $"一次最多溯源{rules.Watching.LongestHours}小时，请只选升高的那一段。").ToProblem();
+            return Refusal.OfField("tracing-long", "until", $"一次最多溯源{rules.Watching.LongestHours}小时，请只选升高的那一段。");
         if (TraceQuestion.FactorsOf(site, sites, rules).Find(each => each.Code == request.Factor) is not { } factor)
-            return Refusal.OfField("tracing-factor", "factor", "这个因子不能对应到排放口，请另选因子。").ToProblem();
+            return Refusal.OfField("tracing-factor", "factor", "这个因子不能对应到排放口，请另选因子。");
         if (request.Speed is < Slowest or > Fastest)
-            return Refusal.OfField("tracing-speed", "speed", $"流速应在{Slowest}至{Fastest}米/秒之间，请核对；不知道可以不填。").ToProblem();
+            return Refusal.OfField("tracing-speed", "speed", $"流速应在{Slowest}至{Fastest}米/秒之间，请核对；不知道可以不填。");
         var until = HourOf(request.Until.AddTicks(-1)).AddHours(1);
         var same = db.Traces.Where(trace => trace.SiteId == site.Id && trace.FactorCode == factor.Code && trace.FromAt == since && trace.UntilAt == until);
         if (await same.Select(trace => trace.Number).FirstOrDefaultAsync(ct) is { } number)
-            return Refusal.OfField("tracing-known", "from", $"这段时间已经溯源，请在列表中打开{number}。").ToProblem();
+            return Refusal.OfField("tracing-known", "from", $"这段时间已经溯源，请在列表中打开{number}。");
         var asked = new TraceQuestion(site, factor, since, until, site.Kind is SiteKind.Water ? request.Speed : null);
-        return (await begin.Of(asked, "发起溯源", ct)).Try(out var made, out var why) ? TypedResults.Ok(new Begun(made.Id)) : why.ToProblem();
+        return (await begin.Of(asked, "发起溯源", ct)).Try(out var made, out var why) ? new Begun(made.Id) : why;
     }
 
     public async Task<Outcome<SourceTrace>> Of(TraceQuestion asked, string line, CancellationToken ct)

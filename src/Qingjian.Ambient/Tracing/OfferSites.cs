@@ -17,7 +17,7 @@ internal static class OfferSites
         );
 
     /// <summary>The last hours of a factor, over which the rise is marked.</summary>
-    public static async Task<Results<Ok<List<TracePoint>>, ProblemHttpResult>> Lately(
+    public static async Task<Outcome<List<TracePoint>>> Lately(
         string id,
         string factor,
         ISites sites,
@@ -27,8 +27,8 @@ internal static class OfferSites
     )
     {
         if (await sites.Find(id, ct) is null)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var now = clock.GetUtcNow();
-        return TypedResults.Ok((await sites.Readings([id], SitePeriod.Hour, now.AddHours(-law.At(now).Body.SiteRise.PastHours), now, ct)).Curve(factor));
+        return (await sites.Readings([id], SitePeriod.Hour, now.AddHours(-law.At(now).Body.SiteRise.PastHours), now, ct)).Curve(factor);
     }
 }

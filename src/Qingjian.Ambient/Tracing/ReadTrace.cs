@@ -9,10 +9,8 @@ internal static class ReadTrace
     /// <param name="Responses">By id of the suspect.</param>
     internal sealed record View(TraceReport Report, bool Beyond, IReadOnlyDictionary<string, ResponseStanding> Responses);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, AmbientDb db, IQuickResponse response, CancellationToken ct)
+    public static async Task<Outcome<View>> Handle([ById<AmbientDb>] SourceTrace trace, AmbientDb db, IQuickResponse response, CancellationToken ct)
     {
-        if (await db.Traces.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } trace)
-            return Problems.NotFound();
         var (all, caller) = (trace.Report, db.Caller);
         var mine = all with
         {
@@ -22,9 +20,7 @@ internal static class ReadTrace
         };
         var origins = mine.Suspects.Select(suspect => suspect.EnterpriseId).Intersect(trace.Visited).ToDictionary(trace.OriginOf);
         var standings = await response.Of(origins.Keys, ct);
-        return TypedResults.Ok(
-            new View(mine, all.Suspects.Any(suspect => !Sees(caller, suspect.Division)), standings.ToDictionary(each => origins[each.Key], each => each.Value))
-        );
+        return new View(mine, all.Suspects.Any(suspect => !Sees(caller, suspect.Division)), standings.ToDictionary(each => origins[each.Key], each => each.Value));
     }
 
     public static bool Sees(Caller caller, string division) => division.StartsWith(caller.Division, StringComparison.Ordinal);

@@ -9,22 +9,19 @@ internal static class BeginArchiveTransfer
 
     internal sealed record Begun(string Id);
 
-    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, MattersDb db, Workflow<ArchiveTransfer> workflow, CancellationToken ct)
+    public static async Task<Outcome<Begun>> Handle([Validated] Request request, MattersDb db, Workflow<ArchiveTransfer> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var ids = request.VolumeIds.Distinct().ToList();
         if (ids.Count is 0 or > Max)
-            return Refusal.Of("volumes-unfit", $"请选择要移交的案卷，一次不超过{Max}卷。").ToProblem();
+            return Refusal.Of("volumes-unfit", $"请选择要移交的案卷，一次不超过{Max}卷。");
         var volumes = await db.Set<CaseVolume>().Where(each => ids.Contains(each.Id)).ToDictionaryAsync(each => each.Id, ct);
         if (volumes.Count < ids.Count)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (volumes.Values.FirstOrDefault(each => each.State is not (VolumeState.Packed or VolumeState.Returned)) is { } unfit)
-            return Refusal.Of("volume-unfit", $"{unfit.CaseNumber}的档案现在是“{unfit.State.InChinese()}”，不能移交，请不要选它。").ToProblem();
+            return Refusal.Of("volume-unfit", $"{unfit.CaseNumber}的档案现在是“{unfit.State.InChinese()}”，不能移交，请不要选它。");
         if (await VolumeSource.Outdated(db).Where(id => ids.Contains(id)).Distinct().ToListAsync(ct) is { Count: > 0 } old)
             return Refusal
-                .Of("package-outdated", $"{string.Join('、', old.Select(id => volumes[id].Number))}：{VolumeSource.Changed}请重新制作后移交。")
-                .ToProblem();
+                .Of("package-outdated", $"{string.Join('、', old.Select(id => volumes[id].Number))}：{VolumeSource.Changed}请重新制作后移交。");
         var editions = await db.Set<VolumeEdition>().AsNoTracking().Where(each => ids.Contains(each.VolumeId)).ToListAsync(ct);
         editions.RemoveAll(each => each.Ordinal != volumes[each.VolumeId].Edition);
         var transfer = new ArchiveTransfer
@@ -55,9 +52,9 @@ internal static class BeginArchiveTransfer
             );
             var to = new MoveVolume.To(VolumeState.Sent, $"第{edition.Ordinal}版列入移交清单 {transfer.Number}", Sha256: edition.Sha256);
             if (await work.RunAction<CaseVolume, MoveVolume, MoveVolume.To>(volume, to) is { } why)
-                return why.ToProblem();
+                return why;
         }
         await workflow.Commit(transfer, work);
-        return TypedResults.Ok(new Begun(transfer.Id));
+        return new Begun(transfer.Id);
     }
 }

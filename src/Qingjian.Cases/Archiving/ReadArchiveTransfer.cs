@@ -65,18 +65,18 @@ internal static class ReadArchiveTransfer
         ];
     }
 
-    private static async Task<Results<Ok<List<Line>>, ProblemHttpResult>> Lines(string id, MattersDb db, CancellationToken ct) =>
-        await Find(db, id, ct) is null ? Problems.NotFound() : TypedResults.Ok(await LinesOf(db, id, ct));
+    private static async Task<Outcome<List<Line>>> Lines(string id, MattersDb db, CancellationToken ct) =>
+        await Find(db, id, ct) is null ? Refusal.NotFound : await LinesOf(db, id, ct);
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Sheet(string id, MattersDb db, AuditTrail auditTrail, CancellationToken ct)
+    private static async Task<Outcome<FileStreamHttpResult>> Sheet(string id, MattersDb db, AuditTrail auditTrail, CancellationToken ct)
     {
         if (await Find(db, id, ct) is not { } transfer)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         await auditTrail.Record(new AuditRecord("archive-transfer.sheet", "archive-transfer", id, $"下载移交清单 {transfer.Number}"), ct);
         return SheetExport.Answer("xlsx", Head(transfer), Columns, (await LinesOf(db, id, ct)).Index());
     }
 
-    private static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Packages(
+    private static async Task<Outcome<PushStreamHttpResult>> Packages(
         string id,
         MattersDb db,
         FileStore files,
@@ -86,7 +86,7 @@ internal static class ReadArchiveTransfer
     {
         var ct = http.RequestAborted;
         if (await Find(db, id, ct) is not { } transfer)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var listed = await Listed(db, id, ct);
         var stored = (await files.FindNamed(listed.ConvertAll(each => each.FileId), ct)).ToDictionary(each => each.Id);
         await auditTrail.Record(new AuditRecord("archive-transfer.download", "archive-transfer", id, $"下载{transfer.Number}的全部档案包"), ct);

@@ -36,7 +36,7 @@ internal static class ReadVolume
 
     public static void Map(IEndpointRouteBuilder app, RouteGroupBuilder volumes)
     {
-        app.MapGet("/api/cases/{id}/volume", Handle).Requires(Permission.ReadCases).WithTags("cases").WithSummary("案件或者当场处罚的档案包和移交情况");
+        app.MapGroup("/api").MapGet("/cases/{id}/volume", Handle).Requires(Permission.ReadCases).WithTags("cases").WithSummary("案件或者当场处罚的档案包和移交情况");
         volumes
             .MapGet("/{id}/package", Download)
             .Requires(Permission.CloseCases)
@@ -44,13 +44,13 @@ internal static class ReadVolume
             .Produces<string>(StatusCodes.Status200OK, "application/zip");
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, Volumes volumes, CancellationToken ct)
+    private static async Task<Outcome<View>> Handle(string id, MattersDb db, Volumes volumes, CancellationToken ct)
     {
         if (await volumes.CaseOf(id, ct) is not { } caseFile)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var term = await volumes.Proposed(caseFile, ct);
         if (await db.Set<CaseVolume>().Where(each => each.CaseId == id).Select(ListVolumes.Definition.View).SingleOrDefaultAsync(ct) is not { } volume)
-            return TypedResults.Ok(new View(null, term, false, []));
+            return new View(null, term, false, []);
         var editions = await db.Set<VolumeEdition>()
             .AsNoTracking()
             .Where(each => each.VolumeId == volume.Id)
@@ -67,14 +67,12 @@ internal static class ReadVolume
             .AsNoTracking()
             .ToListAsync(ct);
         var receipts = sent.ToLookup(each => each.line.EditionId, each => Of(each.transfer, each.line.ReturnedFor));
-        return TypedResults.Ok(
-            new View(
+        return new View(
                 volume,
                 term,
                 await VolumeSource.Outdated(db).AnyAsync(each => each == volume.Id, ct),
                 editions.ConvertAll(it => new Edition(it.Ordinal, it.MadeAt, it.Sha256, it.Size, it.Pieces, it.Pages, it.Checks, [.. receipts[it.Id]]))
-            )
-        );
+            );
 
         Receipt Of(ArchiveTransfer it, string? returnedFor) =>
             new(
@@ -88,7 +86,7 @@ internal static class ReadVolume
             );
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Download(
+    private static async Task<Outcome<FileStreamHttpResult>> Download(
         string id,
         int? edition,
         MattersDb db,
@@ -104,7 +102,7 @@ internal static class ReadVolume
             where volume.Id == id && each.Ordinal == (edition ?? volume.Edition)
             select each;
         if (await asked.AsNoTracking().SingleOrDefaultAsync(ct) is not { } found)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         await auditTrail.Record(new AuditRecord("case-volume.download", "case-volume", id, $"下载{VolumeEdition.NameOf(found.Number, found.Ordinal)}"), ct);
         return await files.ShowNamed(found.FileId, http, ct);
     }

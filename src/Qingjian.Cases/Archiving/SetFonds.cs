@@ -32,21 +32,19 @@ internal static class SetFonds
                 : new View(0, "", "", "", null, null)
         );
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, MattersDb db, CancellationToken ct)
+    public static async Task<Refusal?> Handle([Validated] Request request, MattersDb db, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var code = Volumes.Plain(request.Code).ToUpperInvariant();
         if (!code.All(char.IsAsciiLetterOrDigit))
-            return Refusal.OfField("fonds-code", "code", "全宗号只能由字母和数字组成，例如 G258。").ToProblem();
+            return Refusal.OfField("fonds-code", "code", "全宗号只能由字母和数字组成，例如 G258。");
         var fonds = await db.Set<ArchiveFonds>().FindAsync([db.Caller.DivisionCode], ct);
         if (request.Version != (fonds?.Version ?? 0))
-            return Problems.ChangedByOther();
+            return Refusal.ChangedByOther;
         fonds ??= db.Add(new ArchiveFonds { Id = db.Caller.DivisionCode }).Entity;
         (fonds.Code, fonds.Archive, fonds.ArchiveCode) = (code, UserInput.Line(request.Archive), Volumes.Plain(request.ArchiveCode));
         (fonds.UsedUpTo, fonds.UsualTerm) = (request.UsedUpTo ?? 0, request.UsualTerm);
         db.RemoveRange(await db.Set<FondsCheck>().Where(check => check.Id == fonds.Id).ToListAsync(ct));
         await db.Commit(new AuditRecord("setting.fonds", "setting", fonds.Id, $"设置全宗号 {code}"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -40,24 +40,24 @@ internal sealed class DraftForCase(MattersDb db, Workflow<Case> workflow, Statut
         one.MapPost("/take-draft", TakeDraft.Of<Case>).Requires(Permission.InvestigateCases).WithSummary("逐处处理标记后，采用助手为案件起草的文字");
     }
 
-    private static Task<Results<Assisted<CheckedDraft>, ProblemHttpResult>> Handle(string id, Request request, DraftForCase drafts, CancellationToken ct) =>
+    private static Task<Outcome<Assisted<CheckedDraft>>> Handle(string id, Request request, DraftForCase drafts, CancellationToken ct) =>
         drafts.Write(id, request, ct);
 
-    private async Task<Results<Assisted<CheckedDraft>, ProblemHttpResult>> Write(string id, Request request, CancellationToken ct)
+    private async Task<Outcome<Assisted<CheckedDraft>>> Write(string id, Request request, CancellationToken ct)
     {
         var caseFile = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);
         if (caseFile?.Violations().FirstOrDefault(each => each.Number == (request.Violation ?? 1)) is not { } violation)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var (act, instruction) = TaskOf(request);
         if (await workflow.NotOpen(caseFile, act, ct) is { } closed)
-            return closed.ToProblem();
+            return closed;
         var (argument, answers) = (UserInput.Text(request.Argument), request.Field == DraftedField.Finding);
         if (answers && argument.Length is 0 or > LongestArgument)
-            return Refusal.OfField("argument", "argument", $"请先写出当事人的这一条意见（不超过{LongestArgument}个字），并选定是否采纳。").ToProblem();
+            return Refusal.OfField("argument", "argument", $"请先写出当事人的这一条意见（不超过{LongestArgument}个字），并选定是否采纳。");
         var evidence = db.Set<CaseEvidence>().Where(each => each.CaseId == id && each.Origin == "inspection" && each.Excluded == null);
         var ids = await evidence.Select(each => each.OriginId).ToListAsync(ct);
         if (!(await RecordSources.Read(db, ids, caseFile.ClueId, forOutsiders: false, ct)).Try(out var record, out var why))
-            return why.ToProblem();
+            return why;
         var sources = new AnswerSources(violation.ActTo, answers ? Basis(caseFile) : [], [.. record.Texts, new("办案机关", caseFile.Agency.Name)])
         {
             Claimed =

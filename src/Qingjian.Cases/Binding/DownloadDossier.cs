@@ -32,14 +32,14 @@ internal static class DownloadDossier
             .WithSummary("下载提交法院的案卷");
     }
 
-    private static Task<Results<FileStreamHttpResult, EmptyHttpResult, ProblemHttpResult>> Zip([AsParameters] Asked asked) =>
+    private static Task<Outcome<IResult>> Zip([AsParameters] Asked asked) =>
         Answer(asked, "案卷", ".zip", async (caseFile, into, _) =>
         {
             await asked.Bindery.Zip(caseFile, into, asked.Stop());
             return null;
         });
 
-    private static Task<Results<FileStreamHttpResult, EmptyHttpResult, ProblemHttpResult>> Pdf([AsParameters] Asked asked) =>
+    private static Task<Outcome<IResult>> Pdf([AsParameters] Asked asked) =>
         Answer(asked, "案卷", ".pdf", async (caseFile, into, tell) =>
         {
             if (!(await asked.Bindery.Pdf(caseFile, tell, asked.Stop())).Try(out var pdf, out var why))
@@ -48,24 +48,24 @@ internal static class DownloadDossier
             return null;
         });
 
-    private static Task<Results<FileStreamHttpResult, EmptyHttpResult, ProblemHttpResult>> Court([AsParameters] Asked asked) =>
+    private static Task<Outcome<IResult>> Court([AsParameters] Asked asked) =>
         Answer(asked, "提交法院的案卷", " 提交法院.zip", async (caseFile, into, tell) =>
         {
             await using var scratch = asked.Scratch();
             return await asked.Bindery.ForCourt(caseFile, into, scratch, tell, asked.Stop());
         });
 
-    private static async Task<Results<FileStreamHttpResult, EmptyHttpResult, ProblemHttpResult>> Answer(Asked asked, string what, string ending, Making make)
+    private static async Task<Outcome<IResult>> Answer(Asked asked, string what, string ending, Making make)
     {
         var (response, ct) = (asked.Http.Response, asked.Stop());
         if (await asked.Db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == asked.Id, ct) is not { } caseFile)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var made = asked.Scratch();
         response.RegisterForDisposeAsync(made);
         if (await make(caseFile, made, Tell) is { } why)
         {
             await Tell(new { why.Code, Title = why.Message });
-            return asked.Progress ? TypedResults.Empty : why.ToProblem(why.Code == "file-too-large" ? 422 : StatusCodes.Status503ServiceUnavailable);
+            return asked.Progress ? TypedResults.Empty : why.WithStatus(why.Code == "file-too-large" ? 422 : StatusCodes.Status503ServiceUnavailable);
         }
         await asked.Trail.Record(new AuditRecord("case.dossier", "case", caseFile.Id, $"下载{what} {caseFile.Number}"), ct);
         made.Position = 0;

@@ -25,27 +25,17 @@ internal static class ReadDossier
 
     public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/dossier/contents", Handle).Requires(Permission.ReadCases).WithSummary("案卷目录");
 
-    private static async Task<Results<Ok<Contents>, ProblemHttpResult>> Handle(
-        string id,
-        MattersDb db,
-        Dossier dossier,
-        Bindery bindery,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Contents>> Handle([ById<MattersDb>] Case caseFile, Dossier dossier, Bindery bindery, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile)
-            return Problems.NotFound();
         var items = await dossier.Of(caseFile, ct);
         var line = await bindery.Line(caseFile, sign: false, ct);
-        return TypedResults.Ok(
-            new Contents(
+        return new Contents(
                 caseFile.Title,
                 caseFile.Number,
                 [.. items.Select(item => new Item(item.Side, item.Part, item.Title, item.Number, item.By, item.Day, item.Paper?.Id, item.File?.Id, item.Path))],
                 [.. line.Steps.Select(each => new Line(each.Step.Id, each.Step.At, each.Step.Title, each.Step.PersonName, each.LogIndex, each.Proof))],
                 ProvedSteps.Finding(line),
                 line.Lost == 0 && line.Steps.All(each => each.Proof != StepProof.Differs)
-            )
-        );
+            );
     }
 }

@@ -21,11 +21,11 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Workflow<CauseDraf
 
     internal sealed record Begun(string Id, string Code);
 
-    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, BeginCause begin, IInstallationArea area, CancellationToken ct)
+    public static async Task<Outcome<Begun>> Handle(Request request, BeginCause begin, IInstallationArea area, CancellationToken ct)
     {
         if (await area.NotKeeper(ct) is { } beyond)
-            return beyond.ToProblem(StatusCodes.Status403Forbidden);
-        return (await begin.Draft(request, ct)).Try(out var draft, out var why) ? TypedResults.Ok(new Begun(draft.Id, draft.Code)) : why.ToProblem();
+            return beyond.WithStatus(StatusCodes.Status403Forbidden);
+        return (await begin.Draft(request, ct)).Try(out var draft, out var why) ? new Begun(draft.Id, draft.Code) : why;
     }
 
     private async Task<Outcome<CauseDraft>> Draft(Request request, CancellationToken ct)

@@ -7,12 +7,12 @@ internal static class EditCause
 {
     internal sealed record Typing(CauseEntry Entry);
 
-    internal sealed record Request(long Version, CauseEntry Entry);
+    internal sealed record Request(long Version, CauseEntry Entry) : IRequest;
 
     internal sealed record Saved(long Version, DateTimeOffset At);
 
     /// <summary>Changes nothing.</summary>
-    public static async Task<Results<Ok<CauseReading>, ProblemHttpResult>> Check(
+    public static async Task<Outcome<CauseReading>> Check(
         string id,
         Typing request,
         MattersDb db,
@@ -21,38 +21,28 @@ internal static class EditCause
     )
     {
         if (await db.Set<CauseDraft>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } draft)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (CauseFaults.TooLarge(request.Entry) is { } large)
-            return large.ToProblem();
-        return TypedResults.Ok(await reader.Of(reader.Tidy(request.Entry with { Code = draft.Code }), draft, ct));
+            return large;
+        return await reader.Of(reader.Tidy(request.Entry with { Code = draft.Code }), draft, ct);
     }
 
-    public static async Task<Results<Ok<Saved>, ProblemHttpResult>> Save(
-        string id,
-        Request request,
-        MattersDb db,
-        CauseReader reader,
-        IInstallationArea area,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Saved>> Save([ById<MattersDb>(ChecksVersion = true)] CauseDraft draft, Request request, MattersDb db, CauseReader reader, IInstallationArea area, CancellationToken ct)
     {
-        if (await db.Set<CauseDraft>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } draft)
-            return Problems.NotFound();
         if (await area.NotKeeper(ct) is { } beyond)
-            return beyond.ToProblem(StatusCodes.Status403Forbidden);
+            return beyond.WithStatus(StatusCodes.Status403Forbidden);
         if (draft.State != CauseDraftState.Drafting)
-            return Refusal.Of("act-not-allowed", $"案由草案现在是“{draft.State.InChinese()}”，不能修改。请刷新页面。").ToProblem();
+            return Refusal.Of("act-not-allowed", $"案由草案现在是“{draft.State.InChinese()}”，不能修改。请刷新页面。");
         if (draft.Version != request.Version)
-            return Problems.ChangedByOther();
+            return Refusal.ChangedByOther;
         if (CauseFaults.TooLarge(request.Entry) is { } large)
-            return large.ToProblem();
+            return large;
         var entry = reader.Tidy(request.Entry with { Code = draft.Code });
         if (CauseVersions.Same(entry, draft.Entry()))
-            return TypedResults.Ok(new Saved(draft.Version, draft.SavedAt));
-        db.ExpectVersion(draft, request.Version);
+            return new Saved(draft.Version, draft.SavedAt);
         (draft.Text, draft.Name, draft.SavedAt) = (CauseVersions.Write(entry), entry.Name[..Math.Min(entry.Name.Length, 60)], db.Now);
         draft.WrittenBy(db.Caller);
         await db.Commit(new AuditRecord("cause-draft.save", "cause-draft", draft.Id, $"保存案由草案 {draft.Code}"), ct);
-        return TypedResults.Ok(new Saved(draft.Version, draft.SavedAt));
+        return new Saved(draft.Version, draft.SavedAt);
     }
 }

@@ -48,8 +48,8 @@ internal sealed class ReadCause(MattersDb db, Rulebook book, CauseReader reader,
 
     /// <param name="code">Of the cause.</param>
     /// <param name="number">A version, nought for the shipped one. Without it those who work on an open draft get that, and others the cause in force.</param>
-    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string code, int? number, ReadCause read, CancellationToken ct) =>
-        await read.Of(code, number, ct) is { } answer ? TypedResults.Ok(answer) : Problems.NotFound();
+    public static async Task<Outcome<Answer>> Handle(string code, int? number, ReadCause read, CancellationToken ct) =>
+        await read.Of(code, number, ct) is { } answer ? answer : Refusal.NotFound;
 
     public async Task<Answer?> Of(string code, int? number, CancellationToken ct)
     {

@@ -19,7 +19,7 @@ internal static class TrialDecision
     /// <param name="number">Its version, as <see cref="ReadCause.Handle"/> takes it.</param>
     /// <param name="basis">Place of the basis in the cause, from nought.</param>
     /// <param name="tier">Place of the tier in the basis.</param>
-    public static async Task<Results<Ok<ReadPaper.PaperSheet>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<ReadPaper.PaperSheet>> Handle(
         string code,
         int? number,
         int? basis,
@@ -35,11 +35,11 @@ internal static class TrialDecision
     )
     {
         if (await read.Of(code, number, ct) is not { } cause || cause.Entry.Bases.ElementAtOrDefault(basis ?? 0) is not { } row)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (row.Tiers.ElementAtOrDefault(tier ?? 0) is not { } terms)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (cause.Reading.Faults.Count > 0)
-            return Refusal.Of("cause-unfinished", $"草案还有{cause.Reading.Faults.Count}处要补全或者改正，改好后才能试出决定书。").ToProblem();
+            return Refusal.Of("cause-unfinished", $"草案还有{cause.Reading.Faults.Count}处要补全或者改正，改好后才能试出决定书。");
         var day = Statutes.DayFor(db.Today, row.From, row.Until);
         var chosen = LawCandidate.Of(new Cause(cause.Entry, row, book.Rules[0]), terms, day);
         var choice = new LawChoice(chosen.ViolatedLaw.Length > 0 ? chosen : chosen with { ViolatedLaw = "由承办人填写的条款" }, [chosen], "", "", db.Now)
@@ -57,7 +57,7 @@ internal static class TrialDecision
         caseFile.Notice = new("", penalty, false, "", db.Now);
         var blocks = PenaltyDecision.Blocks(caseFile, [], penalty, "", [SampleDecision.Heard], clocks.Limits(db.Today), db.Today);
         var quoted = quotation.Into(blocks, choice.Chosen.ViolatedLaw, chosen.PenaltyLaw, day);
-        return TypedResults.Ok(ReadPaper.PaperSheet.Of(new("DOC25", agency.Name, "行政处罚决定书", null, quoted)));
+        return ReadPaper.PaperSheet.Of(new("DOC25", agency.Name, "行政处罚决定书", null, quoted));
     }
 
     private static Penalty Least(Case caseFile, LawChoice choice, CaseLaw law, DateOnly today)

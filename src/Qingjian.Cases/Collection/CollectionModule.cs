@@ -47,8 +47,8 @@ internal static class CollectionModule
     public static void MapCollection(this IEndpointRouteBuilder app)
     {
         ReadFines.Map(app.MapGroup("/api/fines").WithTags("cases"));
-        app.MapGet("/api/cases/{id}/account", ReadAccount.Handle).Requires(Permission.ReadCases).WithTags("cases").WithSummary("案件的罚款账目");
-        app.MapGet("/api/my/cases/{id}/account", ReadAccount.Handle).Requires(Permission.StateDefence).WithTags("my-cases").WithSummary("本企业案件的罚款账目");
+        app.MapGroup("/api").MapGet("/cases/{id}/account", ReadAccount.Handle).Requires(Permission.ReadCases).WithTags("cases").WithSummary("案件的罚款账目");
+        app.MapGroup("/api").MapGet("/my/cases/{id}/account", ReadAccount.Handle).Requires(Permission.StateDefence).WithTags("my-cases").WithSummary("本企业案件的罚款账目");
     }
 
     private static void Map(ModelBuilder model)

@@ -40,7 +40,7 @@ internal static class ReadAccount
     /// <param name="Payment">The payment.</param>
     internal sealed record Paid(string Number, Payment Payment);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<View>> Handle(
         string id,
         DateOnly? on,
         MattersDb db,
@@ -51,11 +51,11 @@ internal static class ReadAccount
     {
         var office = db.Caller.May(Permission.ReadCases);
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && (office || c.ToldParty), ct) is not { } caseFile)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!ReadFines.DayOf(on, db).Try(out var day, out var why))
-            return why.ToProblem();
+            return why;
         var open = (await workflow.NextActions(caseFile, ct)).Where(next => next.Blocked is null).Select(next => next.Act).ToHashSet();
-        return TypedResults.Ok(await Of(caseFile, day, open.Contains("applyForDeferral"), debts, ct) with { MayObject = open.Contains("objectToDemand") });
+        return await Of(caseFile, day, open.Contains("applyForDeferral"), debts, ct) with { MayObject = open.Contains("objectToDemand") };
     }
 
     /// <summary>How it stands at the end of a Beijing day.</summary>

@@ -27,18 +27,16 @@ internal sealed class AddSpecialMember(CaseServices services, IOfficers officers
         return null;
     }
 
-    private static async Task<Results<Ok<List<Candidate>>, ProblemHttpResult>> Candidates(
+    private static async Task<Outcome<List<Candidate>>> Candidates(
         string id,
         MattersDb db,
         IOfficers officers,
         CancellationToken ct
     ) =>
         await db.Set<SpecialCase>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } special
-            ? TypedResults.Ok(
-                (await officers.Colleagues(special.Division, ct))
+            ? (await officers.Colleagues(special.Division, ct))
                     .Where(person => !special.Has(person.PersonId))
                     .Select(person => new Candidate(person.PersonId, person.Name, $"{person.Organisation.ShortName} {person.JobTitle}"))
                     .ToList()
-            )
-            : Problems.NotFound();
+            : Refusal.NotFound;
 }

@@ -30,7 +30,7 @@ internal static class TakeOverSpecialCase
     private static async Task<List<Row>> Rows(LeaderlessCases leaderless, CancellationToken ct) =>
         (await leaderless.ForCaller(ct)).ConvertAll(team => new Row(team.Id, team.Members[0].Name, team.BegunAt, team.ActedAt));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    private static async Task<Refusal?> Handle(
         string id,
         Request request,
         LeaderlessCases leaderless,
@@ -40,9 +40,9 @@ internal static class TakeOverSpecialCase
     )
     {
         if ((await leaderless.ForCaller(ct)).Find(each => each.Id == id) is not { } team)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         // With the version that was found without a head: of two heads at once, one comes in.
         db.Attach(team);
         team.Members = [.. team.Members.UnionBy([new(db.Caller.PersonId, db.Caller.Name, "负责人")], member => member.PersonId)];
@@ -53,6 +53,6 @@ internal static class TakeOverSpecialCase
         var caseFile = await db.Set<Case>().IgnoreQueryFilters().SingleAsync(each => each.Id == team.CaseId, ct);
         db.Entry(caseFile).Property(each => each.ActedAt).IsModified = true;
         await workflow.Commit(team, workflow.BeginChange(team, "take-over", $"专案组没有在任的负责人，{db.Caller.Name}接任", ct).WithReason(request.Reason));
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -31,19 +31,10 @@ internal static class ReadWeighing
         cases.MapGet("/{id}/like", Like).Requires(Permission.ReadCases).WithSummary("查找类案");
     }
 
-    private static async Task<Results<Ok<Aid>, ProblemHttpResult>> Handle(
-        string id,
-        int? violation,
-        MattersDb db,
-        IWeighing weighing,
-        Rulebook book,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Aid>> Handle([ById<MattersDb>] Case caseFile, int? violation, MattersDb db, IWeighing weighing, Rulebook book, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } caseFile)
-            return Problems.NotFound();
         if (!caseFile.Violation(violation).Try(out var one, out var why))
-            return why.ToProblem();
+            return why;
         var (known, tables) = (await weighing.Known(caseFile, one, false, ct), await weighing.Tables(caseFile, one, ct));
         var sinceAct = tables.Any(table => table.LooksBackFromAct) ? await weighing.Known(caseFile, one, true, ct) : known;
         var proposals =
@@ -54,24 +45,13 @@ internal static class ReadWeighing
             select new Proposal(table.Rule.Id, factor.Id, found!.Value.Grade.Id, found.Value.By);
         var grounds = await db.Set<CaseGround>()
             .AsNoTracking()
-            .Where(each => each.CaseId == id && each.Violation == one.Number)
+            .Where(each => each.CaseId == caseFile.Id && each.Violation == one.Number)
             .OrderBy(each => each.At)
             .ToListAsync(ct);
         var shown = grounds.ConvertAll(each => new Ground(each.Id, each.ItemId, each.Name, each.Kind, each.Article, each.Conditions));
         var items = await ItemFit.Of(db, book, caseFile, one, known, ct);
-        return TypedResults.Ok(new Aid(known, [.. proposals], items, shown) { Cut = CaseGround.CutOf(grounds) });
+        return new Aid(known, [.. proposals], items, shown) { Cut = CaseGround.CutOf(grounds) };
     }
 
-    private static async Task<Results<Ok<LikeCases.Found>, ProblemHttpResult>> Like(
-        string id,
-        int? violation,
-        MattersDb db,
-        LikeCases like,
-        CancellationToken ct
-    )
-    {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } caseFile)
-            return Problems.NotFound();
-        return caseFile.Violation(violation).Try(out var one, out var why) ? TypedResults.Ok(await like.Of(caseFile, one, ct)) : why.ToProblem();
-    }
+    private static async Task<Outcome<LikeCases.Found>> Like([ById<MattersDb>] Case caseFile, int? violation, LikeCases like, CancellationToken ct) => caseFile.Violation(violation).Try(out var one, out var why) ? await like.Of(caseFile, one, ct) : why;
 }

@@ -7,7 +7,7 @@ internal static class BeginRehearsal
 
     internal sealed record Begun(string Id);
 
-    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Begun>> Handle(
         Request request,
         MattersDb db,
         IDivisions divisions,
@@ -18,20 +18,18 @@ internal static class BeginRehearsal
     {
         var division = request.Division;
         if (divisions.Find(division) is null || !DivisionScope.Prefix(division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.OfField("rehearsal-division", "division", "请选择管辖范围内的一个区县。").ToProblem();
+            return Refusal.OfField("rehearsal-division", "division", "请选择管辖范围内的一个区县。");
         if (await agencies.For(division, ct) is null)
-            return (
-                Refusal.Of("no-agency", "这个区域还没有登记生态环境局。请先完成开通向导的“机关信息和文号”。") with
+            return Refusal.Of("no-agency", "这个区域还没有登记生态环境局。请先完成开通向导的“机关信息和文号”。") with
                 {
                     Path = "/opening/agency",
-                }
-            ).ToProblem();
+                };
         await db.ClaimUnique(["rehearsal", division], ct);
         if (
             await db.Set<Rehearsal>()
                 .AnyAsync(each => each.Division == division && each.State != RehearsalState.Finished && each.State != RehearsalState.Abandoned, ct)
         )
-            return Refusal.OfField("rehearsal-open", "division", "这个区域已有一次演练没有走完。请接着办理，或者先中止它。").ToProblem();
+            return Refusal.OfField("rehearsal-open", "division", "这个区域已有一次演练没有走完。请接着办理，或者先中止它。");
         var rehearsal = new Rehearsal
         {
             Id = NewId.Make(),
@@ -42,6 +40,6 @@ internal static class BeginRehearsal
             ActedAt = db.Now,
         };
         await workflow.Commit(rehearsal, workflow.BeginCreate(rehearsal, "begin", "开始演练", ct));
-        return TypedResults.Ok(new Begun(rehearsal.Id));
+        return new Begun(rehearsal.Id);
     }
 }

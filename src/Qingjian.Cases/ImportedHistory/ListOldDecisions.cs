@@ -37,15 +37,11 @@ internal static class ListOldDecisions
         );
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, Removal removal, MattersDb db, CancellationToken ct)
+    private static async Task<Refusal?> Remove([ById<MattersDb>] OldDecision left, [Validated] Removal removal, MattersDb db, CancellationToken ct)
     {
-        if (await db.Set<OldDecision>().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } left)
-            return Problems.NotFound();
-        if (FormFields.Validate(removal) is { } unfit)
-            return unfit.ToProblem();
         db.Remove(left);
-        db.RemoveRange(await db.Set<OldDecisionFault>().Where(each => each.Id == id).ToListAsync(ct));
-        await db.Commit(new AuditRecord("past.remove", "case", id, $"删除没有归入案件的历史处罚决定 {left.Number}") { Reason = removal.Reason.Trim() }, ct);
-        return TypedResults.NoContent();
+        db.RemoveRange(await db.Set<OldDecisionFault>().Where(each => each.Id == left.Id).ToListAsync(ct));
+        await db.Commit(new AuditRecord("past.remove", "case", left.Id, $"删除没有归入案件的历史处罚决定 {left.Number}") { Reason = removal.Reason.Trim() }, ct);
+        return null;
     }
 }

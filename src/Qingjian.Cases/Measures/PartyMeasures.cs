@@ -31,7 +31,7 @@ internal static class PartyMeasures
 
     private static readonly string[] Own = [Seizure.Term, Seizure.Check, Seizure.Claim, Curb.Term, Curb.PlanTerm, Curb.ReportTerm];
 
-    public static async Task<Results<Ok<List<Held>>, ProblemHttpResult>> Read(
+    public static async Task<Outcome<List<Held>>> Read(
         string id,
         MattersDb db,
         Workflow<Seizure> seizures,
@@ -40,11 +40,11 @@ internal static class PartyMeasures
     )
     {
         if (!await db.Set<Case>().AnyAsync(caseFile => caseFile.Id == id && caseFile.ToldParty, ct))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var held = new List<Held>();
         await Add(seizures, "seizures", one => $"{HeldThing.Line(one.Things)}{(one.Releases.Count > 0 ? $"。{SeizurePapers.Parts(one)}" : "")}");
         await Add(curbs, "curbs", one => one.Manner);
-        return TypedResults.Ok(held);
+        return held;
 
         async Task Add<T>(Workflow<T> workflow, string path, Func<T, string> demands)
             where T : Restraint

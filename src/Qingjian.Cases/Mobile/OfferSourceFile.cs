@@ -46,35 +46,35 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
             .WithSummary("为案件或者现场责令改正的当事人建立污染源档案");
     }
 
-    private async Task<Results<Ok<Answer>, ProblemHttpResult>> Read(string id, CancellationToken ct)
+    private async Task<Outcome<Answer>> Read(string id, CancellationToken ct)
     {
         var (seen, it) = await Find(id, ct);
         if (!seen)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (it is null || !May(it))
-            return TypedResults.Ok(new Answer(null));
+            return new Answer(null);
         var (party, known) = (it.Party, (await Known(it.Party, ct)).ConvertAll(each => new KnownFile(each.Id, each.Name)));
         // A person's own address is where he lives.
         var address = party.Kind == PartyKind.Person || party.Address.Length == 0 ? it.Place : party.Address;
-        return TypedResults.Ok(new Answer(new(party.Name, party.Name, address, CodeOf(party), HeadOf(party), known)));
+        return new Answer(new(party.Name, party.Name, address, CodeOf(party), HeadOf(party), known));
     }
 
-    private async Task<Results<Ok<Filed>, ProblemHttpResult>> Handle(string id, Request request, CancellationToken ct)
+    private async Task<Outcome<Filed>> Handle(string id, Request request, CancellationToken ct)
     {
         var (seen, it) = await Find(id, ct);
         if (!seen)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (it is null)
-            return Refusal.Of("source-filed", "当事人已经有档案，或者这一件不能建档。请刷新页面。").ToProblem();
+            return Refusal.Of("source-filed", "当事人已经有档案，或者这一件不能建档。请刷新页面。");
         if (!May(it))
-            return Refusal.OfCaller("source-register", "档案由承办人、负责人或者管理污染源档案的人员建立。").ToProblem();
+            return Refusal.OfCaller("source-register", "档案由承办人、负责人或者管理污染源档案的人员建立。");
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var sourceId = request.KnownId ?? NewId.Make();
         if (await clues.Run<NameSource, NameSource.As>(it.Clue, new(work => Open(it, sourceId, request, work)), ct) is { } why)
-            return why.ToProblem();
+            return why;
         live.Raise("sources");
-        return TypedResults.Ok(new Filed(sourceId));
+        return new Filed(sourceId);
     }
 
     private async Task<Refusal?> Open(Subject it, string sourceId, Request request, UnitOfWork work)

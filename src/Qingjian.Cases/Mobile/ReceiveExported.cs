@@ -25,24 +25,23 @@ internal sealed class ReceiveExported(
 
     internal sealed record Content(ReceiveSiteOrder.Request? Order = null, ReceiveReceipt.Request? Service = null);
 
-    public async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, CancellationToken ct)
+    public async Task<Refusal?> Handle(Request request, CancellationToken ct)
     {
         if (
             await db.Set<Phone>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.PhoneId, ct) is not { } phone
             || !Intake.MayCarry(db.Caller, phone.PersonId)
         )
-            return Refusal.Of("phone-unknown", "这份回证不是在您的手机上签的。请交给送达人所在单位的执法负责人收入。").ToProblem(StatusCodes.Status404NotFound);
+            return Refusal.Of("phone-unknown", "这份回证不是在您的手机上签的。请交给送达人所在单位的执法负责人收入。").WithStatus(StatusCodes.Status404NotFound);
         if (phone.State == PhoneState.Lost)
-            return Refusal.Of("phone-lost", "这部手机已经报失。请核实并登记找回，再收入它的回证。").ToProblem();
+            return Refusal.Of("phone-lost", "这部手机已经报失。请核实并登记找回，再收入它的回证。");
         var (owner, name) = await phone.Owner(holders, ct);
         var officer = new OriginalActor(owner, name, "执法人员");
-        IResult answer = Open(request, phone, await keys.Get(ct)) switch
+        return Open(request, phone, await keys.Get(ct)) switch
         {
-            { Order: { } order } => (await db.DoneBy(officer, () => orders.Handle(order, officer.PersonId, ct))).Result,
-            { Service: { } service } => (await db.DoneBy(officer, () => receipts.Handle(service, officer.PersonId, ct))).Result,
-            _ => Refusal.Of("notebook-unfit", "这份回证的签名或者密钥与本系统对不上，没有收下。请在手机上重新导出。").ToProblem(),
+            { Order: { } order } => await db.DoneBy(officer, () => orders.Handle(order, officer.PersonId, ct)),
+            { Service: { } service } => (await db.DoneBy(officer, () => receipts.Handle(service, officer.PersonId, ct))).Fault(),
+            _ => Refusal.Of("notebook-unfit", "这份回证的签名或者密钥与本系统对不上，没有收下。请在手机上重新导出。"),
         };
-        return answer is ProblemHttpResult problem ? problem : TypedResults.NoContent();
     }
 
     private Content? Open(Request request, Phone phone, InstallationKeys.Pair installation)

@@ -13,15 +13,15 @@ internal sealed class ReceiveReceipt(MattersDb db, Workflow<PhoneService> workfl
     internal sealed record Taken(string Id, string? Obstacle);
 
     /// <param name="officerId">On whose phone it was signed.</param>
-    public async Task<Results<Ok<Taken>, ProblemHttpResult>> Handle(Request request, string officerId, CancellationToken ct)
+    public async Task<Outcome<Taken>> Handle(Request request, string officerId, CancellationToken ct)
     {
         var (id, signed) = (SignedReceipt.RowId(officerId, request.Id), request.Receipt);
         if (await db.Set<PhoneService>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } known)
-            return TypedResults.Ok(new Taken(id, known.Obstacle));
+            return new Taken(id, known.Obstacle);
         if (await db.Set<Paper>().FindAsync([request.PaperId], ct) is not { } paper || await papers.OwnerOf(paper, ct) is not { } owner)
-            return Refusal.Of("paper-unknown", "您现在看不到这份文书。请打印回证，交给承办人登记。").ToProblem(StatusCodes.Status404NotFound);
+            return Refusal.Of("paper-unknown", "您现在看不到这份文书。请打印回证，交给承办人登记。").WithStatus(StatusCodes.Status404NotFound);
         if (!(await signed.Store(files, paper.Number, paper.Division, ct)).Try(out var sheet, out var unfit))
-            return unfit.ToProblem();
+            return unfit;
 
         var service = new PhoneService
         {
@@ -57,6 +57,6 @@ internal sealed class ReceiveReceipt(MattersDb db, Workflow<PhoneService> workfl
         }
         work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);
         await workflow.Commit(service, work);
-        return TypedResults.Ok(new Taken(id, service.Obstacle));
+        return new Taken(id, service.Obstacle);
     }
 }

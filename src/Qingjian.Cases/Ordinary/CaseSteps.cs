@@ -105,7 +105,7 @@ internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<Fir
     internal sealed record Condition(string Code, string Text, string Article, bool Rechecked, int? Defect);
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGet("/api/case-conditions", (CaseSteps steps) => TypedResults.Ok(steps.All()))
+        app.MapGroup("/api").MapGet("/case-conditions", (CaseSteps steps) => TypedResults.Ok(steps.All()))
             .Requires(Permission.ReadCases)
             .WithTags("cases")
             .WithSummary("办案各步骤的条件和依据");

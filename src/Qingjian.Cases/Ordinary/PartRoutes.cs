@@ -32,14 +32,14 @@ internal static class PartRoutes
         mine.MapPost("/{id}/confirm-online", Confirm).Requires(Permission.StateDefence).WithSummary("在网上签订送达地址确认书");
     }
 
-    private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> Confirm(
+    private static async Task<Outcome<CaseDone>> Confirm(
         string id,
         ConfirmOnline.Request request,
         Workflow<Case> workflow,
         CancellationToken ct
     ) => Done(await workflow.RunForUser<ConfirmOnline, ConfirmOnline.Request>(id, request, ct));
 
-    private static Task<Results<Ok<CaseDone>, ProblemHttpResult>> Deliver(
+    private static Task<Outcome<CaseDone>> Deliver(
         string id,
         string paper,
         EmptyRequest request,
@@ -56,7 +56,7 @@ internal static class PartRoutes
             ct
         );
 
-    private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> Serve(
+    private static async Task<Outcome<CaseDone>> Serve(
         string id,
         string paper,
         ServePaper.Request request,
@@ -66,7 +66,7 @@ internal static class PartRoutes
     )
     {
         if (await Find(db, id, paper, ct) is not { } served)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         return Done(
             served.IsNotice() ? await workflow.RunForUser<ServeNotice, ServePaper.Request>(id, served, request, ct)
             : served.IsDecision() ? await workflow.RunForUser<ServeDecision, ServePaper.Request>(id, served, request, ct)
@@ -74,7 +74,7 @@ internal static class PartRoutes
         );
     }
 
-    private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> OnPaper<TAction, TRequest>(
+    private static async Task<Outcome<CaseDone>> OnPaper<TAction, TRequest>(
         string id,
         string paper,
         TRequest request,
@@ -85,7 +85,7 @@ internal static class PartRoutes
         where TAction : PaperAction<TRequest>
         where TRequest : IRequest => Done(await workflow.RunForUser<TAction, TRequest>(id, await Find(db, id, paper, ct), request, ct));
 
-    private static async Task<Results<Ok<CaseDone>, ProblemHttpResult>> Tell(
+    private static async Task<Outcome<CaseDone>> Tell(
         string id,
         TellResult.Request request,
         MattersDb db,
@@ -108,6 +108,6 @@ internal static class PartRoutes
             ? found
             : null;
 
-    private static Results<Ok<CaseDone>, ProblemHttpResult> Done(Workflow<Case>.Answer answer) =>
-        answer.Try(out var done, out var problem) ? TypedResults.Ok(CaseDone.Of(done.Thing, done.Work)) : problem;
+    private static Outcome<CaseDone> Done(Outcome<(Case Entity, UnitOfWork Work)> answer) =>
+        answer.Try(out var done, out var problem) ? CaseDone.Of(done.Entity, done.Work) : problem;
 }

@@ -27,7 +27,7 @@ internal static class PlanOversight
 
     internal sealed record Planned(string Id);
 
-    public static async Task<Results<Ok<Planned>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Planned>> Handle(
         Request request,
         MattersDb db,
         Workflow<OversightRound> workflow,
@@ -41,15 +41,15 @@ internal static class PlanOversight
     {
         var (caller, today) = (db.Caller, db.Today);
         if ((FormFields.Validate(request) ?? Unfit(request, today) ?? UnfitDraw(request, today)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var all = (await personnel.Employers(ct)).Select(each => each.Card).ToList();
         if (all.Find(card => card.Id == request.OrganisationId) is not { } agency)
-            return Refusal.OfField("oversight-agency-unknown", "organisationId", "辖区内没有这个单位，请重新选择。").ToProblem();
+            return Refusal.OfField("oversight-agency-unknown", "organisationId", "辖区内没有这个单位，请重新选择。");
         var units = UnitsOf(agency, all);
         if (units.Contains(caller.OrganisationId!) || units.Contains((await personnel.Find(caller.PersonId, ct))?.OrganisationId!))
-            return Refusal.OfField("oversight-own-agency", "organisationId", "不能稽查自己所在的单位，请由上级机关组织。").ToProblem();
+            return Refusal.OfField("oversight-own-agency", "organisationId", "不能稽查自己所在的单位，请由上级机关组织。");
         if (await Headless(holders, units, agency.ShortName, ct) is { } headless)
-            return Refusal.OfField(headless.Code, "organisationId", headless.Message).ToProblem();
+            return Refusal.OfField(headless.Code, "organisationId", headless.Message);
         var round = new OversightRound
         {
             Id = NewId.Make(),
@@ -70,7 +70,7 @@ internal static class PlanOversight
             ActedAt = db.Now,
         };
         if ((await joining.Add(round, request.MemberId, ct) ?? await Seal(round, request, db, agencyWork, secrets, ct)) is { } refused)
-            return refused.ToProblem();
+            return refused;
         // Last: whoever else wants a number waits from here on.
         round.Number = $"稽查〔{today.Year}〕{await db.NextNumber("oversight", caller.DivisionCode, today.Year, ct)}号";
         var work = workflow.BeginCreate(round, "plan", $"制定计划：{round.Kind.InChinese()}", ct);
@@ -79,7 +79,7 @@ internal static class PlanOversight
                 .AttachDigest(draw.PoolDigest)
                 .AddEvidenceDetail(new { draw.SecretDigest });
         await workflow.Commit(round, work);
-        return TypedResults.Ok(new Planned(round.Id));
+        return new Planned(round.Id);
     }
 
     /// <summary>A bureau or branch answers for the organisations of its own place; any other for itself.</summary>

@@ -59,24 +59,22 @@ internal static class ReadOversight
         );
     }
 
-    private static async Task<Results<Ok<Papers>, ProblemHttpResult>> Read(string id, MattersDb db, CancellationToken ct)
+    private static async Task<Outcome<Papers>> Read([ById<MattersDb>] OversightRound round, MattersDb db, CancellationToken ct)
     {
-        if (await db.Set<OversightRound>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } round)
-            return Problems.NotFound();
-        var samples = await db.Set<OversightSample>().AsNoTracking().Where(each => each.RoundId == id).OrderBy(each => each.Place).ToListAsync(ct);
-        var findings = await db.Set<OversightFinding>().AsNoTracking().Where(each => each.RoundId == id).OrderBy(each => each.Place).ToListAsync(ct);
+        var samples = await db.Set<OversightSample>().AsNoTracking().Where(each => each.RoundId == round.Id).OrderBy(each => each.Place).ToListAsync(ct);
+        var findings = await db.Set<OversightFinding>().AsNoTracking().Where(each => each.RoundId == round.Id).OrderBy(each => each.Place).ToListAsync(ct);
         var examines = round.State == OversightState.Examining && round.NotMember(db.Caller) is null;
-        return TypedResults.Ok(new Papers(round.Version, examines, samples.ConvertAll(Show), findings.ConvertAll(ListFindings.Row.Of)));
+        return new Papers(round.Version, examines, samples.ConvertAll(Show), findings.ConvertAll(ListFindings.Row.Of));
 
         Sample Show(OversightSample s) =>
             new(s.Id, s.Kind, $"/{AgencyWork.ClassOf(s.Kind)}s/{s.ObjectId}", s.Number, s.Title, s.Drawn, db.Caller.IsAmong(s.Involved), s.ExaminedBy, s.Note);
     }
 
     // The picks are those that lie before the team, not what the method would give: that is what a reader compares them with.
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken ct)
     {
         if (await db.Set<OversightRound>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { Draw: { Value: { } value } draw } round)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == id, ct);
         var drawn = db.Set<OversightSample>().IgnoreQueryFilters().AsNoTracking().Where(each => each.RoundId == id && each.Drawn).OrderBy(each => each.Place);
         var picks = (await drawn.ToListAsync(ct)).ConvertAll(each => new DrawPick(AgencyWork.ClassOf(each.Kind), each.ObjectId, []));

@@ -14,15 +14,15 @@ internal sealed class BeginPaperCheck(MattersDb db, SecondReader reader, LiveSig
     /// <param name="Unread">Why a file of a batch could not be read.</param>
     internal sealed record Begun(string Id, string? Unread);
 
-    public async Task<Results<Ok<Begun>, ProblemHttpResult>> OfPaste(Pasted request, CancellationToken ct) =>
-        FormFields.Validate(request, db.Today) is { } fault ? fault.ToProblem() : await Keep("粘贴的文书", null, request.Text, ct);
+    public async Task<Outcome<Begun>> OfPaste(Pasted request, CancellationToken ct) =>
+        FormFields.Validate(request, db.Today) is { } fault ? fault : await Keep("粘贴的文书", null, request.Text, ct);
 
     /// <param name="batch">Where it is given, a file that cannot be read gets a row that says why, instead of a refusal.</param>
-    public async Task<Results<Ok<Begun>, ProblemHttpResult>> OfFile(IFormFile file, string? batch, CancellationToken ct)
+    public async Task<Outcome<Begun>> OfFile(IFormFile file, string? batch, CancellationToken ct)
     {
         batch = UserInput.Optional(batch) is { } named ? SentName.Kept(named, LongestBatchName) : null;
         if (batch is not null && await PaperCheck.Open(db).CountAsync(check => check.Batch == batch, ct) >= MaxInBatch)
-            return Refusal.Of("paper-batch-full", $"一批最多核查{MaxInBatch}份文书。请把其余的另作一批上传。").ToProblem();
+            return Refusal.Of("paper-batch-full", $"一批最多核查{MaxInBatch}份文书。请把其余的另作一批上传。");
         var name = SecondReader.Masked(SentName.Kept(file.FileName));
         if (file.Length > PaperFileText.Largest)
             return await Keep(name, batch, PaperFileText.TooLarge, ct);
@@ -32,12 +32,12 @@ internal sealed class BeginPaperCheck(MattersDb db, SecondReader reader, LiveSig
         return await Keep(name, batch, PaperFileText.Read(bytes), ct);
     }
 
-    private async Task<Results<Ok<Begun>, ProblemHttpResult>> Keep(string name, string? batch, Outcome<string> content, CancellationToken ct)
+    private async Task<Outcome<Begun>> Keep(string name, string? batch, Outcome<string> content, CancellationToken ct)
     {
         var text = content.Fault() is null ? Storable(content.Result()) : "";
         var read = content.Fault() ?? reader.Read(text);
         if (!read.Try(out var reading, out var why) && batch is null)
-            return why.ToProblem();
+            return why;
         var check = new PaperCheck
         {
             Id = NewId.Make(),
@@ -55,7 +55,7 @@ internal sealed class BeginPaperCheck(MattersDb db, SecondReader reader, LiveSig
         db.Add(check);
         await db.Commit(new AuditRecord("paper-check.begin", PaperCheck.Type, check.Id, $"核查文书 {check.Number}".TrimEnd()), ct);
         live.Raise("paper-checks");
-        return TypedResults.Ok(new Begun(check.Id, check.Unread));
+        return new Begun(check.Id, check.Unread);
     }
 
     // Findings point into the text by position, so it must come back from the store sign for sign. Word joiners only steer the breaking of lines.

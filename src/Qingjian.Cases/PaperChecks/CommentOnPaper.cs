@@ -6,12 +6,12 @@ namespace Qingjian.Cases.PaperChecks;
 /// <summary>带批注的 Word: the text of a paper with a comment for each finding that nobody has rejected, to be handed back to its writer.</summary>
 internal static class CommentOnPaper
 {
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Handle(string id, MattersDb db, CancellationToken ct)
+    public static async Task<Outcome<FileContentHttpResult>> Handle(string id, MattersDb db, CancellationToken ct)
     {
         if (await PaperCheck.Open(db).AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (check.Report is not { } report)
-            return Refusal.Of("paper-unread", check.Unread!).ToProblem();
+            return Refusal.Of("paper-unread", check.Unread!);
         var remarks = report
             .Findings.Select((finding, at) => (Finding: finding, Number: at + 1, Review: check.Reviews.FirstOrDefault(each => each.Finding == at + 1)))
             .Where(each => each.Review?.Confirmed != false)

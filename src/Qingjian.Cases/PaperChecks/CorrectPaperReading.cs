@@ -12,7 +12,7 @@ internal static class CorrectPaperReading
 
     internal sealed record Request(long Version, PaperReading Reading);
 
-    public static async Task<Results<Ok<ReadPaperCheck.View>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<ReadPaperCheck.View>> Handle(
         string id,
         Request request,
         MattersDb db,
@@ -22,18 +22,18 @@ internal static class CorrectPaperReading
     )
     {
         if (await PaperCheck.Open(db).SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.ExpectVersion(check, request.Version);
         if (check.Unread is { } unread)
-            return Refusal.Of("paper-unread", unread).ToProblem();
+            return Refusal.Of("paper-unread", unread);
         if (Fault(request.Reading, reader) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var reading = Tidied(request.Reading, reader);
         check.Take(reading, reader.Check(check.Text, reading, check.Division, db.Today));
         check.CorrectedByName = db.Caller.Name;
         await db.Commit(new AuditRecord("paper-check.correct", PaperCheck.Type, id, "更正文书核查读出的内容"), ct);
         live.Raise("paper-checks");
-        return TypedResults.Ok(ReadPaperCheck.Of(check));
+        return ReadPaperCheck.Of(check);
     }
 
     private static Refusal? Fault(PaperReading typed, SecondReader reader)

@@ -25,10 +25,10 @@ internal static class ReadPaperCheck
         IReadOnlyList<string> Kinds
     );
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, CancellationToken ct) =>
+    public static async Task<Outcome<View>> Handle(string id, MattersDb db, CancellationToken ct) =>
         await PaperCheck.Open(db).AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } check
-            ? TypedResults.Ok(Of(check))
-            : Problems.NotFound();
+            ? Of(check)
+            : Refusal.NotFound;
 
     public static View Of(PaperCheck check) =>
         new(

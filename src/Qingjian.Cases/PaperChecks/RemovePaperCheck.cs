@@ -5,24 +5,24 @@ internal static class RemovePaperCheck
 {
     internal sealed record OfBatch([FormField("批次", MaxLength = 80)] string Batch);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> One(string id, MattersDb db, LiveSignals live, CancellationToken ct) =>
+    public static async Task<Refusal?> One(string id, MattersDb db, LiveSignals live, CancellationToken ct) =>
         await Remove(await PaperCheck.Open(db).Where(each => each.Id == id).ToListAsync(ct), db, live, ct);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> All(OfBatch request, MattersDb db, LiveSignals live, CancellationToken ct) =>
+    public static async Task<Refusal?> All(OfBatch request, MattersDb db, LiveSignals live, CancellationToken ct) =>
         FormFields.Validate(request, db.Today) is { } fault
-            ? fault.ToProblem()
+            ? fault
             : await Remove(await PaperCheck.Open(db).Where(each => each.Batch == request.Batch).ToListAsync(ct), db, live, ct);
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(List<PaperCheck> checks, MattersDb db, LiveSignals live, CancellationToken ct)
+    private static async Task<Refusal?> Remove(List<PaperCheck> checks, MattersDb db, LiveSignals live, CancellationToken ct)
     {
         if (checks is not [var first, ..])
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (checks.Find(check => !db.Caller.Is(check.UploaderId)) is { } foreign && !db.Caller.May(Permission.ScoreFiles))
-            return Refusal.OfCaller("paper-check-foreign", $"这是{foreign.UploaderName}上传的文书，请由本人或者负责案卷评查的人员删除。").ToProblem();
+            return Refusal.OfCaller("paper-check-foreign", $"这是{foreign.UploaderName}上传的文书，请由本人或者负责案卷评查的人员删除。");
         db.RemoveRange(checks);
         var title = checks.Count == 1 ? $"删除文书核查 {first.Number}".TrimEnd() : $"删除一批文书核查，共{checks.Count}份";
         await db.Commit(new AuditRecord("paper-check.remove", PaperCheck.Type, first.Id, title), ct);
         live.Raise("paper-checks");
-        return TypedResults.NoContent();
+        return null;
     }
 }

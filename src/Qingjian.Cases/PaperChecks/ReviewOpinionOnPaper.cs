@@ -9,14 +9,14 @@ internal static class ReviewOpinionOnPaper
 {
     private const string Title = "文书评查意见";
 
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Handle(string id, MattersDb db, IAgencies agencies, CancellationToken ct)
+    public static async Task<Outcome<FileContentHttpResult>> Handle(string id, MattersDb db, IAgencies agencies, CancellationToken ct)
     {
         if (await PaperCheck.Open(db).AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (check is not { Reading: { } reading, Report: { } report })
-            return Refusal.Of("paper-unread", check.Unread!).ToProblem();
+            return Refusal.Of("paper-unread", check.Unread!);
         if (check.Unreviewed > 0)
-            return Refusal.Of("paper-findings-open", $"还有{check.Unreviewed}处问题没有确认或者排除。请逐条处理后再生成评查意见。").ToProblem();
+            return Refusal.Of("paper-findings-open", $"还有{check.Unreviewed}处问题没有确认或者排除。请逐条处理后再生成评查意见。");
         var agency = await agencies.For(db.Caller.DivisionCode, ct);
         var paper = new PaperContent("PAPER-CHECK", agency?.Name ?? "", Title, null, [.. Blocks(check, reading, report)]);
         return TypedResults.File(

@@ -7,7 +7,7 @@ internal static class ReviewPaperFinding
     /// <param name="Confirmed">Null opens it again.</param>
     internal sealed record Request(long Version, int Finding, bool? Confirmed, [FormField("说明", MaxLength = 300, Optional = true)] string? Note = null);
 
-    public static async Task<Results<Ok<ReadPaperCheck.View>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<ReadPaperCheck.View>> Handle(
         string id,
         Request request,
         MattersDb db,
@@ -16,12 +16,12 @@ internal static class ReviewPaperFinding
     )
     {
         if (await PaperCheck.Open(db).SingleOrDefaultAsync(each => each.Id == id, ct) is not { } check)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.ExpectVersion(check, request.Version);
         if (FormFields.Validate(request, db.Today) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (request.Finding < 1 || check.Report?.Findings.ElementAtOrDefault(request.Finding - 1) is not { } finding)
-            return Refusal.OfField("paper-finding", "finding", "没有这一条问题，请刷新页面后再试。").ToProblem();
+            return Refusal.OfField("paper-finding", "finding", "没有这一条问题，请刷新页面后再试。");
         check.Review(
             request.Finding,
             request.Confirmed is { } confirmed ? new(request.Finding, confirmed, UserInput.Optional(request.Note), db.Caller.Name, db.Now) : null
@@ -34,6 +34,6 @@ internal static class ReviewPaperFinding
         };
         await db.Commit(new AuditRecord("paper-check.review", PaperCheck.Type, id, $"{verb}文书核查的问题：{finding.Title}"), ct);
         live.Raise("paper-checks");
-        return TypedResults.Ok(ReadPaperCheck.Of(check));
+        return ReadPaperCheck.Of(check);
     }
 }

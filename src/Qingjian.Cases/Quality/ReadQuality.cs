@@ -22,17 +22,15 @@ internal static class ReadQuality
 
     public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/quality", Handle).Requires(Permission.ReadCases).WithSummary("案件的案卷质量");
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, FileReader reader, MattersDb db, CancellationToken ct)
+    private static async Task<Outcome<View>> Handle(string id, FileReader reader, MattersDb db, CancellationToken ct)
     {
         if (await reader.Read(id, ct) is not { } file)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var reviews = await db.Set<FileReview>()
             .AsNoTracking()
             .Where(review => review.CaseId == id)
             .OrderByDescending(review => review.DrawnAt)
             .ToListAsync(ct);
-        return TypedResults.Ok(
-            new View(Completeness.Of(file), file.Elements, FatalDefects.Of(file), ThreeSystems.Of(file), reviews.ConvertAll(ListFileReviews.Row.Of))
-        );
+        return new View(Completeness.Of(file), file.Elements, FatalDefects.Of(file), ThreeSystems.Of(file), reviews.ConvertAll(ListFileReviews.Row.Of));
     }
 }

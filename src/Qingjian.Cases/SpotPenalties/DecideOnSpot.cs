@@ -140,7 +140,7 @@ internal sealed class DecideOnSpot(
         clues.MapPost("/{clue}/spot-penalty", Handle).Requires(Permission.InvestigateCases).WithSummary("作出当场处罚");
     }
 
-    private static async Task<Results<Created<Decided>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Created<Decided>>> Handle(
         string clue,
         Request request,
         MattersDb db,
@@ -150,37 +150,35 @@ internal sealed class DecideOnSpot(
     )
     {
         if (await db.Clues.SingleOrDefaultAsync(each => each.Id == clue, ct) is not { } found)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!(await act.Make(found, request, ct)).Try(out var spot, out var why))
-            return why.ToProblem();
+            return why;
         var work = workflow.BeginCreate(spot, "decide", "当场处罚", ct);
         if (await act.HandOver(spot, found, request, work) is { } refused)
         {
             await db.DiscardChanges();
-            return refused.ToProblem();
+            return refused;
         }
         await workflow.Commit(spot, work);
         return TypedResults.Created($"/api/spot-penalties/{spot.Id}", new Decided(spot.Id, spot.Number));
     }
 
-    private async Task<Results<Ok<Draft>, ProblemHttpResult>> Read(string clue, DateOnly? actTo, CancellationToken ct)
+    private async Task<Outcome<Draft>> Read(string clue, DateOnly? actTo, CancellationToken ct)
     {
         if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == clue, ct) is not { } found)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (InFuture(actTo) is { } future)
-            return future.ToProblem();
+            return future;
         var (draft, limits) = (await origin.Draft(found, await db.VisitedWith(found, ct), actTo, ct), summary.On(db.Today));
         var others = (await officers.Qualified(found.Division, db.Now, ct)).Where(each => !db.Caller.Is(each.PersonId));
-        return TypedResults.Ok(
-            new Draft(
+        return new Draft(
                 draft,
                 limits,
                 [.. Bases(draft).Where(each => each.Range(null)!.Min <= limits.Organisation.Yuan)],
                 [.. others.Select(each => new DraftOfficer(each.PersonId, each.Name, each.CertificateNumber))],
                 found.SpotPenaltyId ?? await db.Set<SpotPenalty>().Where(spot => spot.ClueId == clue).Select(spot => spot.Id).FirstOrDefaultAsync(ct),
                 (await VisitOver(draft, ct))?.Message
-            )
-        );
+            );
     }
 
     private Refusal? InFuture(DateOnly? actTo) => actTo > db.Today ? Refusal.OfField("act-days", "actTo", "违法行为终了日不能晚于今天，请核对。") : null;

@@ -42,26 +42,15 @@ internal static class SpotPenaltyParts
         penalties.MapPost("/{id}/papers/{paper}/prove", Prove).Requires(Permission.ServeDocuments).WithSummary("上传或更换当场处罚文书的送达凭证");
     }
 
-    private static async Task<Results<Ok<Standing>, ProblemHttpResult>> Read(
-        string id,
-        MattersDb db,
-        SpotCases cases,
-        Debts debts,
-        SubProcedureStore procedures,
-        Workflow<SpotPenalty> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Standing>> Read([ById<MattersDb>] SpotPenalty spot, MattersDb db, SpotCases cases, Debts debts, SubProcedureStore procedures, Workflow<SpotPenalty> workflow, CancellationToken ct)
     {
-        if (await db.Set<SpotPenalty>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } spot)
-            return Problems.NotFound();
         if (await cases.Of(spot, ct) is not { } caseFile)
-            return SpotCases.NoAgency.ToProblem();
+            return SpotCases.NoAgency;
         var account = await ReadAccount.Of(caseFile, db.Today, mayDefer: false, debts, ct);
         var papers = new List<ReadCase.PaperView>();
-        foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(each => each.OwnerId == id).OldestFirst().ToListAsync(ct))
+        foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(each => each.OwnerId == spot.Id).OldestFirst().ToListAsync(ct))
             papers.Add(ReadCase.View(paper) with { Next = await workflow.NextActions(spot, paper, ct) });
-        return TypedResults.Ok(
-            new Standing(
+        return new Standing(
                 account.Balance,
                 spot.Payments,
                 [.. (await debts.ClocksOf(caseFile, ct)).Select(ClockLine.Of)],
@@ -71,11 +60,10 @@ internal static class SpotPenaltyParts
                 [.. (await procedures.Of(caseFile, ct)).Select(TrackLine.Of)],
                 [.. spot.Undone.Select(ReadCase.UndoneView.Of)],
                 spot.Version
-            )
-        );
+            );
     }
 
-    private static async Task<Results<Ok<Served>, ProblemHttpResult>> Prove(
+    private static async Task<Outcome<Served>> Prove(
         string id,
         string paper,
         ProveService.Request request,
@@ -85,12 +73,12 @@ internal static class SpotPenaltyParts
     )
     {
         if (await db.Set<Paper>().SingleOrDefaultAsync(each => each.Id == paper && each.OwnerId == id, ct) is not { } served)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var answer = await workflow.RunForUser<ProveSpotService, ProveService.Request>(id, served, request, ct);
-        return answer.Try(out var done, out var problem) ? TypedResults.Ok(new Served(done.Thing.Version)) : problem;
+        return answer.Try(out var done, out var problem) ? new Served(done.Entity.Version) : problem;
     }
 
-    private static async Task<Results<Ok<Served>, ProblemHttpResult>> Serve(
+    private static async Task<Outcome<Served>> Serve(
         string id,
         string paper,
         ServePaper.Request request,
@@ -100,10 +88,10 @@ internal static class SpotPenaltyParts
     )
     {
         if (await db.Set<Paper>().SingleOrDefaultAsync(each => each.Id == paper && each.OwnerId == id, ct) is not { } served)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var answer = served.IsDecision()
             ? await workflow.RunForUser<ServeSpotChange, ServePaper.Request>(id, served, request, ct)
             : await workflow.RunForUser<ServeSpotPaper, ServePaper.Request>(id, served, request, ct);
-        return answer.Try(out var done, out var problem) ? TypedResults.Ok(new Served(done.Thing.Version)) : problem;
+        return answer.Try(out var done, out var problem) ? new Served(done.Entity.Version) : problem;
     }
 }

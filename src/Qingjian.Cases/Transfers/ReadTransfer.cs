@@ -29,11 +29,10 @@ internal static class ReadTransfer
     public static void MapEnclosures<T>(RouteGroupBuilder tracks, Permission reads)
         where T : Correspondence => tracks.MapGet("/{id}/enclosures/{item}", Open<T>).Requires(reads).WithSummary("下载附件");
 
-    private static async Task<Results<Ok<Parts>, ProblemHttpResult>> Handle<T>(string id, MattersDb db, Materials materials, CancellationToken ct)
+    private static async Task<Outcome<Parts>> Handle<T>(string id, MattersDb db, Materials materials, CancellationToken ct)
         where T : Transfer =>
         await db.Set<T>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } transfer
-            ? TypedResults.Ok(
-                new Parts(
+            ? new Parts(
                     CaseText.Article(materials.SetOf(transfer).Source),
                     await materials.Of(transfer, ct),
                     await db.Set<DeadlineInstance>()
@@ -44,19 +43,18 @@ internal static class ReadTransfer
                         .Select(clock => ClockLine.Of(clock))
                         .ToListAsync(ct)
                 )
-            )
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
-    private static async Task<Results<Ok<Addressees>, ProblemHttpResult>> Address<T>(string id, MattersDb db, IOutsideBodies bodies, CancellationToken ct)
+    private static async Task<Outcome<Addressees>> Address<T>(string id, MattersDb db, IOutsideBodies bodies, CancellationToken ct)
         where T : Transfer =>
         await db.Set<Case>()
             .AsNoTracking()
             .SingleOrDefaultAsync(caseFile => db.Set<T>().Where(each => each.Id == id).Select(each => each.CaseId).Contains(caseFile.Id), ct)
             is { Agency.Division: var area }
-            ? TypedResults.Ok(new Addressees(await bodies.Name(Role.Police, area, ct), await bodies.Name(Role.Prosecutor, area, ct)))
-            : Problems.NotFound();
+            ? new Addressees(await bodies.Name(Role.Police, area, ct), await bodies.Name(Role.Prosecutor, area, ct))
+            : Refusal.NotFound;
 
-    private static async Task<Results<FileContentHttpResult, FileStreamHttpResult, ProblemHttpResult>> Open<T>(
+    private static async Task<Outcome<IResult>> Open<T>(
         string id,
         string item,
         MattersDb db,
@@ -69,20 +67,20 @@ internal static class ReadTransfer
         where T : Correspondence
     {
         if (await db.Set<T>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } procedure)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var all = procedure.Enclosed().Concat(procedure is Transfer transfer ? (await materials.Of(transfer, ct)).SelectMany(line => line.Items) : []);
         switch (all.FirstOrDefault(each => each.Id == item)?.Kind)
         {
             case EnclosureKind.Paper:
                 var sent = await ReadPaper.AsSent(db, await db.Set<Paper>().AsNoTracking().SingleAsync(paper => paper.Id == item, ct), ct);
-                return sent.Result is FileContentHttpResult whole ? whole : (ProblemHttpResult)sent.Result;
+                return sent.Try(out var whole, out var refusal) ? whole : refusal;
             case EnclosureKind.Record:
                 var record = await db.Inspections.AsNoTracking().SingleAsync(each => each.Id == item, ct);
                 return TypedResults.File(await records.Docx(record, ct), Word, $"现场检查（勘察）笔录 {record.Number}.docx");
-            case EnclosureKind.File or EnclosureKind.Upload when (await files.ShowNamed(item, http, ct)).Result is FileStreamHttpResult shown:
+            case EnclosureKind.File or EnclosureKind.Upload when (await files.ShowNamed(item, http, ct)) is FileStreamHttpResult shown:
                 return shown;
             default:
-                return Problems.NotFound();
+                return Refusal.NotFound;
         }
     }
 }

@@ -9,7 +9,7 @@ internal static class MakeUpwardBatch
 
     internal sealed record Made(string Id);
 
-    public static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Made>> Handle(
         Request request,
         ExchangeDb db,
         UpwardForms forms,
@@ -19,21 +19,21 @@ internal static class MakeUpwardBatch
     )
     {
         if (await forms.OfBatch(request.Form, ct) is not { } form)
-            return Refusal.OfField("no-form", "form", "没有这张报表，请从列表中选择。").ToProblem();
+            return Refusal.OfField("no-form", "form", "没有这张报表，请从列表中选择。");
         if (await db.Unsent(db.Caller.DivisionCode, form.Name).Select(one => one.Number).FirstOrDefaultAsync(ct) is { } open)
-            return Refusal.Of("batch-open", $"这张报表的{open}还没有上报，请先上报或者作废。").ToProblem();
+            return Refusal.Of("batch-open", $"这张报表的{open}还没有上报，请先上报或者作废。");
         var batch = Empty(form, db);
         if (await gather.Into(batch, ct) is { } why)
-            return why.ToProblem();
+            return why;
         if (batch.Count + batch.Held == 0 && gather.Waiting > 0)
-            return Refusal.Of("batch-open", $"有{gather.Waiting}条已列入其他单位尚未上报的批次，请联系其上报或者作废。").ToProblem();
+            return Refusal.Of("batch-open", $"有{gather.Waiting}条已列入其他单位尚未上报的批次，请联系其上报或者作废。");
         if (batch.Count + batch.Held == 0)
-            return Refusal.Of("nothing-to-report", $"没有新增或者变更的{form.Subject}，不用{(form.Partner is null ? "上报" : "发送")}。").ToProblem();
+            return Refusal.Of("nothing-to-report", $"没有新增或者变更的{form.Subject}，不用{(form.Partner is null ? "上报" : "发送")}。");
         // Only now: others wait for a number until the commit.
         var year = db.Today.Year;
         batch.Number = $"上报〔{year}〕{await db.NextNumber(UpwardBatchStateMachine.Type, "", year, ct)}号";
         await workflow.Commit(batch, workflow.BeginCreate(batch, "make", $"生成批次：可上报{batch.Count}条，有缺项{batch.Held}条", ct));
-        return TypedResults.Ok(new Made(batch.Id));
+        return new Made(batch.Id);
     }
 
     /// <summary>A batch of the caller without rows and number.</summary>

@@ -43,19 +43,11 @@ internal static class ReadUpwardBatches
     };
 
     /// <param name="format"><c>csv</c> has the platform's codes as headings; anything else is xlsx with its Chinese ones.</param>
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(
-        string id,
-        string? format,
-        ExchangeDb db,
-        AuditTrail auditTrail,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<FileContentHttpResult>> Download([ById<ExchangeDb>] UpwardBatch batch, string? format, ExchangeDb db, AuditTrail auditTrail, CancellationToken ct)
     {
-        if (await db.Batches.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } batch)
-            return Problems.NotFound();
         if (!(await BatchTable.Of(batch, db, ct)).Try(out var table, out var why))
-            return why.ToProblem();
-        await auditTrail.Record(new AuditRecord("upward-batch.export", UpwardBatchStateMachine.Type, id, $"下载{batch.Number}的上报文件 {batch.Count} 条"), ct);
+            return why;
+        await auditTrail.Record(new AuditRecord("upward-batch.export", UpwardBatchStateMachine.Type, batch.Id, $"下载{batch.Number}的上报文件 {batch.Count} 条"), ct);
         return string.Equals(format, "csv", StringComparison.OrdinalIgnoreCase)
             ? TypedResults.File(table.Csv(byCodes: true), "text/csv; charset=utf-8", $"{batch.FormName}-{batch.Number}.csv")
             : TypedResults.File(table.Xlsx(), XlsxBook.MediaType, $"{batch.FormName}-{batch.Number}.xlsx");

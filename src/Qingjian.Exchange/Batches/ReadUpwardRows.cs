@@ -20,7 +20,7 @@ internal static class ReadUpwardRows
     private static readonly Tabs<UpwardRow, UpwardRowState> Tabs = new(row => row.State);
     private static readonly Orders<UpwardRow> Orders = new() { ["place"] = row => row.Place };
 
-    public static async Task<Results<Ok<Page<Row>>, ProblemHttpResult>> OfBatch(
+    public static async Task<Outcome<Page<Row>>> OfBatch(
         string id,
         [AsParameters] ListQuery query,
         ExchangeDb db,
@@ -28,19 +28,15 @@ internal static class ReadUpwardRows
     )
     {
         if (!await db.Batches.AnyAsync(batch => batch.Id == id, ct))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var page = await db.Rows.AsNoTracking().Where(row => row.BatchId == id).ToPage(query, Orders, Tabs, ct);
         var shown = page.Items.Select(row => row.Id).ToList();
         var refused = await db.Returns.AsNoTracking().Where(one => shown.Contains(one.RowId)).ToDictionaryAsync(one => one.RowId, one => one.Reasons, ct);
-        return TypedResults.Ok(
-            page.As(row => new Row(row.Id, row.Matter.Title, row.Party, row.Matter.Path, row.Cause, row.State, refused.GetValueOrDefault(row.Id, row.Faults)))
-        );
+        return page.As(row => new Row(row.Id, row.Matter.Title, row.Party, row.Matter.Path, row.Cause, row.State, refused.GetValueOrDefault(row.Id, row.Faults)));
     }
 
-    public static async Task<Results<Ok<Whole>, ProblemHttpResult>> One(string id, ExchangeDb db, CancellationToken ct)
+    public static async Task<Outcome<Whole>> One([ById<ExchangeDb>] UpwardRow row, ExchangeDb db, CancellationToken ct)
     {
-        if (await db.Rows.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } row)
-            return Problems.NotFound();
         // A county reads its own row in a batch of the city.
         var form = await db.Batches.IgnoreQueryFilters().Where(batch => batch.Id == row.BatchId).Select(batch => batch.Form).SingleAsync(ct);
         var supplied = await db
@@ -53,6 +49,6 @@ internal static class ReadUpwardRows
             var pending = given is not null && row.Lacks(given, form);
             return new Cell(column.Name, text, row.Blanks.Contains(column.Name), given?.Text, pending, [.. column.Codes?.Keys ?? []]);
         });
-        return TypedResults.Ok(new Whole([.. cells], form.Partner is null && row.Matter.NotFor(db.Caller) is null));
+        return new Whole([.. cells], form.Partner is null && row.Matter.NotFor(db.Caller) is null);
     }
 }

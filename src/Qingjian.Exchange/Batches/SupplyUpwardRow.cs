@@ -11,19 +11,19 @@ internal static class SupplyUpwardRow
         [FormField("内容", Optional = true, MaxLength = 2000, Hint = "填错的可以再改，清空后保存即为撤回")] string? Text = null
     );
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, Request request, ExchangeDb db, CancellationToken ct)
+    public static async Task<Refusal?> Handle(string id, Request request, ExchangeDb db, CancellationToken ct)
     {
         if (await db.Rows.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } row)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if ((row.Matter.NotFor(db.Caller) ?? FormFields.Validate(request)) is { } why)
-            return why.ToProblem();
+            return why;
         if (
             await db.Batches.IgnoreQueryFilters().Where(batch => batch.Id == row.BatchId).Select(batch => batch.Form).SingleAsync(ct) is { Partner: not null }
         )
-            return Refusal.Of("batch-for-partner", "发给协作单位的内容取自线索，不能补填。请在线索上更正或者记录答复。").ToProblem();
+            return Refusal.Of("batch-for-partner", "发给协作单位的内容取自线索，不能补填。请在线索上更正或者记录答复。");
         if (!(await Supplement.Give(db, row.FormName, row.Matter, row.Blanks, request.Heading, request.Text, ct)).Try(out var did, out var unfit))
-            return unfit.ToProblem();
+            return unfit;
         await db.Commit(new AuditRecord("upward-row.supply", "upward-row", id, did), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -16,21 +16,21 @@ internal static class Cursors
     /// <param name="after">The reader's cursor.</param>
     /// <param name="end">The cursor of somebody who has read it all.</param>
     /// <param name="upTo">What lies between the reader's cursor and this one.</param>
-    public static async Task<Results<Ok<ChangePage<T>>, ProblemHttpResult>> Next<T>(long after, long end, Func<long, Task<IReadOnlyList<T>>> upTo)
+    public static async Task<Outcome<ChangePage<T>>> Next<T>(long after, long end, Func<long, Task<IReadOnlyList<T>>> upTo)
     {
         if (after < 0 || after > end)
             return Unknown();
         var cursor = Math.Min(after + MaxLookedAt, end);
-        return TypedResults.Ok(new ChangePage<T>(await upTo(cursor), cursor, cursor < end));
+        return new ChangePage<T>(await upTo(cursor), cursor, cursor < end);
     }
 
-    public static ProblemHttpResult Expired() =>
+    public static Refusal Expired() =>
         Refusal
             .Of("cursor-expired", "这个游标之后的变更已有一部分不再保留。请重新导出所需的数据，再不带 after 从头读取变更。")
-            .ToProblem(StatusCodes.Status410Gone);
+            .WithStatus(StatusCodes.Status410Gone);
 
-    public static ProblemHttpResult Unknown() =>
+    public static Refusal Unknown() =>
         Refusal
             .Of("cursor-unknown", "本系统没有给出过这个游标，或者数据已从备份恢复。请重新导出所需的数据，再不带 after 从头读取变更。")
-            .ToProblem(StatusCodes.Status410Gone);
+            .WithStatus(StatusCodes.Status410Gone);
 }

@@ -31,7 +31,7 @@ internal static class ListEntityChanges
     internal sealed record Change(string Kind, string Id, string Act, DateTimeOffset At, string Division, string? FromState, string? ToState);
 
     /// <param name="after">The cursor of the last answer; without it the feed begins with the first step of the house.</param>
-    public static async Task<Results<Ok<ChangePage<Change>>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<ChangePage<Change>>> Handle(
         StepFeed steps,
         CallerContext caller,
         IServiceScopeFactory scopes,

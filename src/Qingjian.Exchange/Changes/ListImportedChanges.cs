@@ -19,7 +19,7 @@ internal static class ListImportedChanges
     );
 
     /// <param name="after">The cursor of the last answer; without it the feed begins with the first import of the house.</param>
-    public static async Task<Results<Ok<ChangePage<Change>>, ProblemHttpResult>> Handle(IImportedReadings imported, CancellationToken ct, long after = 0) =>
+    public static async Task<Outcome<ChangePage<Change>>> Handle(IImportedReadings imported, CancellationToken ct, long after = 0) =>
         await Cursors.Next<Change>(after, await imported.LastChange(ct), async cursor => [.. (await imported.Changed(after, cursor, ct)).Select(ToChange)]);
 
     private static Change ToChange(ImportedReading reading) =>

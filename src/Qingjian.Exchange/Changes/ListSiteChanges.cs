@@ -11,7 +11,7 @@ internal static class ListSiteChanges
     internal sealed record Change(string SiteId, SitePeriod Period, DateTimeOffset Time, IReadOnlyDictionary<string, decimal> Values);
 
     /// <param name="after">The cursor of the last answer; without it the feed begins with the first value of the house.</param>
-    public static async Task<Results<Ok<ChangePage<Change>>, ProblemHttpResult>> Handle(ISiteChanges sites, CancellationToken ct, long after = 0) =>
+    public static async Task<Outcome<ChangePage<Change>>> Handle(ISiteChanges sites, CancellationToken ct, long after = 0) =>
         await Cursors.Next<Change>(after, await sites.Last(ct), async cursor =>
             [.. (await sites.Between(after, cursor, ct)).Select(each => new Change(each.SiteId, each.Period, each.Time, each.Values))]
         );

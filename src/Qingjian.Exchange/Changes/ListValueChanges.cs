@@ -20,7 +20,7 @@ internal static class ListValueChanges
 
     /// <param name="after">The cursor of the last answer; without it the feed begins with the oldest change that is kept.</param>
     /// <param name="period">Only values of this kind.</param>
-    public static Results<Ok<ChangePage<Change>>, ProblemHttpResult> Handle(
+    public static Outcome<ChangePage<Change>> Handle(
         IReadings readings,
         IStations stations,
         Places places,
@@ -46,7 +46,7 @@ internal static class ListValueChanges
                 if (FiguresOf(change, logger, readings) is { Count: > 0 } figures)
                     shown.Add(new(change.Mn, change.Kind, change.Time, change.Late, figures));
         }
-        return TypedResults.Ok(new ChangePage<Change>(shown, cursor, changes.Count == MaxLookedAt || (changes.Count > 0 && cursor < changes[^1].Position)));
+        return new ChangePage<Change>(shown, cursor, changes.Count == MaxLookedAt || (changes.Count > 0 && cursor < changes[^1].Position));
     }
 
     private static List<Figure> FiguresOf(ReadingChange change, Station logger, IReadings readings) =>

@@ -27,7 +27,7 @@ internal static class ReadMatter
         string Link
     );
 
-    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Answer>> Handle(
         string kind,
         string id,
         CallerContext caller,
@@ -42,13 +42,12 @@ internal static class ReadMatter
             || !ListEntityChanges.Told.TryGetValue(kind, out var permission)
             || !caller.Current.May(permission)
         )
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (await services.GetServices<EntityLookup>().Single(lookup => lookup.Type == kind).Find(services, id, ct) is not var (entity, state, history))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var inbox = entity.DescribeForInbox();
         var times = history.Where(entry => entry.ObjectId == id).Select(entry => (DateTimeOffset?)entry.At).ToList();
-        return TypedResults.Ok(
-            new Answer(
+        return new Answer(
                 kind,
                 id,
                 entity is INumbered { Number: [_, ..] number } ? number : null,
@@ -60,7 +59,6 @@ internal static class ReadMatter
                 times.Max()?.ToOffset(BeijingTime.Offset),
                 inbox.Entries.Min(item => item.Due)?.ToOffset(BeijingTime.Offset),
                 settings["Site:PublicAddress"]?.TrimEnd('/') + inbox.Path
-            )
-        );
+            );
     }
 }

@@ -22,31 +22,22 @@ internal static class AddUpwardForm
     internal sealed record Understood(IReadOnlyList<UpwardColumn> Columns, string KnownBy);
 
     /// <summary>What is read of the sheet; nothing is stored.</summary>
-    public static async Task<Results<Ok<Understood>, ProblemHttpResult>> Preview(Sheet sheet, UpwardForms forms, FileStore files, CancellationToken ct) =>
-        (await Read(sheet, forms, files, ct)).Try(out var found, out var why) ? TypedResults.Ok(found.Read) : why.ToProblem();
+    public static async Task<Outcome<Understood>> Preview(Sheet sheet, UpwardForms forms, FileStore files, CancellationToken ct) =>
+        (await Read(sheet, forms, files, ct)).Try(out var found, out var why) ? found.Read : why;
 
-    public static async Task<Results<Ok<Added>, ProblemHttpResult>> Handle(
-        Request request,
-        ExchangeDb db,
-        UpwardForms forms,
-        IEnumerable<ISentRows> senders,
-        FileStore files,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Added>> Handle([Validated] Request request, ExchangeDb db, UpwardForms forms, IEnumerable<ISentRows> senders, FileStore files, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (!(await Read(new(request.Subject, request.FileIds), forms, files, ct)).Try(out var sheet, out var why))
-            return why.ToProblem();
+            return why;
         var (rows, read) = sheet;
         var name = UserInput.Line(request.Name);
         var last = await db.OwnForms.AsNoTracking().Where(one => one.Name == name).OrderByDescending(one => one.Edition).FirstOrDefaultAsync(ct);
         if (last is null ? await IsTaken(name, senders, ct) : last.Area != db.Caller.DivisionCode || last.Form.Subject != rows.Subject)
-            return Refusal.OfField("form-name", "name", "这个名称已经用于其他单位或者其他内容的报表，请换一个名称。").ToProblem();
+            return Refusal.OfField("form-name", "name", "这个名称已经用于其他单位或者其他内容的报表，请换一个名称。");
         var edition = (last?.Edition ?? 0) + 1;
         var form = new UpwardForm(name, rows.Subject, UserInput.Line(request.Source), read.KnownBy, read.Columns, request.DateFormat, request.Since, edition);
         if (form.Fault(rows) is { } unfit)
-            return unfit.ToProblem();
+            return unfit;
         var own = new OwnForm
         {
             Id = NewId.Make(),
@@ -57,7 +48,7 @@ internal static class AddUpwardForm
         };
         db.Add(own);
         await db.Commit(new AuditRecord("upward-form.add", "upward-form", own.Id, $"添加报表“{name}”第{edition}版").AddEvidence("config", form), ct);
-        return TypedResults.Ok(new Added(edition));
+        return new Added(edition);
     }
 
     private static async Task<Outcome<(IReportable Rows, Understood Read)>> Read(Sheet sheet, UpwardForms forms, FileStore files, CancellationToken ct)

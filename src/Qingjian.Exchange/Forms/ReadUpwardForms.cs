@@ -8,8 +8,8 @@ internal static class ReadUpwardForms
     public static async Task<Ok<View>> All(UpwardForms forms, CancellationToken ct) =>
         TypedResults.Ok(new View(await forms.All(ct), [.. forms.Subjects.Select(rows => rows.Subject)]));
 
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Sheet(string name, UpwardForms forms, CancellationToken ct) =>
+    public static async Task<Outcome<FileContentHttpResult>> Sheet(string name, UpwardForms forms, CancellationToken ct) =>
         await forms.Named(name, ct) is { } form && forms.Rows(form.Subject) is { } rows
             ? TypedResults.File(FormSheet.Write(form, rows), XlsxBook.MediaType, $"{form.Name}-第{form.Edition}版.xlsx")
-            : Problems.NotFound();
+            : Refusal.NotFound;
 }

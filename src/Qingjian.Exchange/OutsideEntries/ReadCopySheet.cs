@@ -36,7 +36,7 @@ internal static class ReadCopySheet
         [FormField("内容", Optional = true, MaxLength = 2000, Hint = "填错的可以再改，清空后保存即为撤回")] string? Text = null
     );
 
-    public static Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, ExchangeDb db, CopySheets sheets, CancellationToken ct) =>
+    public static Task<Outcome<View>> Handle(string id, ExchangeDb db, CopySheets sheets, CancellationToken ct) =>
         With<View>(
             id,
             db,
@@ -55,7 +55,7 @@ internal static class ReadCopySheet
             ct
         );
 
-    public static Task<Results<Ok<Whole>, ProblemHttpResult>> Personal(
+    public static Task<Outcome<Whole>> Personal(
         string id,
         Wanted request,
         ExchangeDb db,
@@ -77,7 +77,7 @@ internal static class ReadCopySheet
             ct
         );
 
-    public static Task<Results<Ok<Whole>, ProblemHttpResult>> Supply(string id, Given request, ExchangeDb db, CopySheets sheets, CancellationToken ct) =>
+    public static Task<Outcome<Whole>> Supply(string id, Given request, ExchangeDb db, CopySheets sheets, CancellationToken ct) =>
         With<Whole>(
             id,
             db,
@@ -94,7 +94,7 @@ internal static class ReadCopySheet
             ct
         );
 
-    private static async Task<Results<Ok<T>, ProblemHttpResult>> With<T>(
+    private static async Task<Outcome<T>> With<T>(
         string id,
         ExchangeDb db,
         CopySheets sheets,
@@ -104,12 +104,12 @@ internal static class ReadCopySheet
         where T : class
     {
         if (await db.Entries.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } entry)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (entry.NotFor(db.Caller) is { } stranger)
-            return stranger.ToProblem();
+            return stranger;
         return (await sheets.Of(entry, ct)).Try(out var sheet, out var why) && (await answer(entry, sheet)).Try(out var found, out why)
-            ? TypedResults.Ok(found)
-            : why.ToProblem();
+            ? found
+            : why;
     }
 
     private static Cell CellOf(UpwardColumn column, OutsideEntry entry, CopySheet sheet)

@@ -35,30 +35,21 @@ internal static class SetOutsideSystem
         return TypedResults.Ok(new View([.. rows], await Offers(forms, ct)));
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
-        Request request,
-        ExchangeDb db,
-        UpwardForms forms,
-        IOfficers officers,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Handle([Validated] Request request, ExchangeDb db, UpwardForms forms, IOfficers officers, LiveSignals live, CancellationToken ct)
     {
-        if (FormFields.Validate(request, db.Today) is { } fault)
-            return fault.ToProblem();
         if ((await Offers(forms, ct)).Find(offer => offer.Form == request.Form) is not { } form)
-            return Refusal.OfField("no-form", "form", "没有这个系统的栏目，请从列表中选择。").ToProblem();
+            return Refusal.OfField("no-form", "form", "没有这个系统的栏目，请从列表中选择。");
         if (!form.Days.Contains(request.DayField))
-            return Refusal.OfField("system-day", "dayField", $"请选择其中一项：{string.Join('、', form.Days)}。").ToProblem();
+            return Refusal.OfField("system-day", "dayField", $"请选择其中一项：{string.Join('、', form.Days)}。");
         var area = db.Caller.DivisionCode;
         var system = await db.Systems.SingleOrDefaultAsync(one => one.Area == area && one.FormName == request.Form, ct);
         if (request.Since != system?.Since && request.Since < db.Today.AddYears(-1))
-            return Refusal.OfField("system-since", "since", "起录日期最早为去年的今天，请核对。").ToProblem();
+            return Refusal.OfField("system-since", "since", "起录日期最早为去年的今天，请核对。");
         var person = string.IsNullOrEmpty(request.PersonId)
             ? null
             : (await officers.Colleagues(area, ct)).FirstOrDefault(one => one.PersonId == request.PersonId);
         if (person is null && !string.IsNullOrEmpty(request.PersonId))
-            return Refusal.OfField("system-person", "personId", "请从在岗人员中选择。").ToProblem();
+            return Refusal.OfField("system-person", "personId", "请从在岗人员中选择。");
         if (system is null)
             db.Add(
                 system = new OutsideSystem
@@ -74,7 +65,7 @@ internal static class SetOutsideSystem
         var title = request.Stopped ? $"停用“{request.Form}”" : $"设定“{request.Form}”：{request.DayField}后{request.WorkingDays}个工作日内录入";
         await db.Commit(new AuditRecord("outside-system.set", "outside-system", system.Id, title).AddEvidence("config", request), ct);
         live.Raise(OutsideEntry.StateMachine.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static async Task<List<Offer>> Offers(UpwardForms forms, CancellationToken ct) =>

@@ -21,7 +21,7 @@ internal static class ExportPackage
         string? Factor = null
     );
 
-    public static async Task<Results<PushStreamHttpResult, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<PushStreamHttpResult>> Handle(
         string key,
         [AsParameters] Slice asked,
         HttpContext http,
@@ -34,15 +34,15 @@ internal static class ExportPackage
     )
     {
         if (catalogue.Tables.FirstOrDefault(each => each.Head.Key == key) is not { Head: var head } table)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var slice = new ListQuery(Division: asked.Division, Segment: asked.Segment);
         if (head.DayWord is not null)
             slice = slice with { From = asked.From, To = asked.To };
         if ((DaysFault(slice, head) ?? AreaFault(slice.Division, caller.Current, divisions)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var choice = head.IsSeries ? SeriesChoice.Of(asked.Place, asked.Factor) : new([], []);
         if (!(await table.Rows(slice, choice, ct)).Try(out var rows, out var why))
-            return why.ToProblem();
+            return why;
 
         var (scope, now) = ((slice.Scope ?? "全部") + choice.Said, clock.GetUtcNow().ToOffset(BeijingTime.Offset));
         await auditTrail.Record(new AuditRecord("package.export", "list", key, $"导出数据包：{head.Title}（{scope}）"), ct);

@@ -7,25 +7,16 @@ namespace Qingjian.Exchange.Parcels;
 /// <summary>The parcel of a batch. It can be fetched again when a disk is lost: only its checkpoint may then be a later one.</summary>
 internal static class HandOutParcel
 {
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Handle(
-        string id,
-        ExchangeDb db,
-        Attestations attestations,
-        FileStore files,
-        AuditTrail auditTrail,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<FileContentHttpResult>> Handle([ById<ExchangeDb>] UpwardBatch batch, ExchangeDb db, Attestations attestations, FileStore files, AuditTrail auditTrail, CancellationToken ct)
     {
-        if (await db.Batches.AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } batch)
-            return Problems.NotFound();
         if (batch is not { Manifest: { } manifest, ManifestSha256: { } digest })
-            return Refusal.Of("not-packed", "这一批没有制成交换包。").ToProblem();
+            return Refusal.Of("not-packed", "这一批没有制成交换包。");
         if (
             !(await BatchTable.Of(batch, db, ct)).Try(out var table, out var why)
-            || !(await attestations.Of(new(UpwardBatchStateMachine.Type, id), digest, ct)).Try(out var attestation, out why)
+            || !(await attestations.Of(new(UpwardBatchStateMachine.Type, batch.Id), digest, ct)).Try(out var attestation, out why)
         )
-            return why.ToProblem();
-        await auditTrail.Record(new AuditRecord("upward-batch.export", UpwardBatchStateMachine.Type, id, $"下载{batch.Number}的交换包 {batch.Count} 条"), ct);
+            return why;
+        await auditTrail.Record(new AuditRecord("upward-batch.export", UpwardBatchStateMachine.Type, batch.Id, $"下载{batch.Number}的交换包 {batch.Count} 条"), ct);
         var zip = new ParcelZip(Encoding.UTF8.GetBytes(manifest), table.Csv(byCodes: false), attestation)
         {
             Attached = (await db.Attached(batch, files, ct)).ConvertAll(each =>

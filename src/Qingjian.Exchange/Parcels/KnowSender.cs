@@ -48,35 +48,31 @@ internal static class KnowSender
         return TypedResults.Ok(new View(division, attestations.Keys, senders));
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, ExchangeDb db, IDivisions divisions, CancellationToken ct)
+    public static async Task<Refusal?> Handle([Validated] Request request, ExchangeDb db, IDivisions divisions, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var area = UserInput.Narrow(request.Area);
         if (divisions.Find(area) is null || !area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.OfField("sender-area", "area", "请填写管辖范围内的区划代码。外地的单位，请点“登记协作单位”。").ToProblem();
+            return Refusal.OfField("sender-area", "area", "请填写管辖范围内的区划代码。外地的单位，请点“登记协作单位”。");
         return await Know(area, UserInput.Line(request.Name), request.Keys, db, ct);
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Partner(OfPartner request, ExchangeDb db, Attestations attestations, CancellationToken ct)
+    public static async Task<Refusal?> Partner([Validated] OfPartner request, ExchangeDb db, Attestations attestations, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var (area, name) = (UserInput.Narrow(request.Area), UserInput.Line(request.Name));
         if (area.Length != 6 || !area.All(char.IsAsciiDigit) || area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.OfField("sender-area", "area", "请填写对方的6位区划代码；它不在本局的管辖范围内。").ToProblem();
+            return Refusal.OfField("sender-area", "area", "请填写对方的6位区划代码；它不在本局的管辖范围内。");
         if (Attestations.Checkable(request.Keys) is { Length: > 0 } keys && keys == attestations.Keys)
-            return Refusal.OfField("sender-keys", "keys", "这是本系统自己的公钥，请填写对方的。同一系统里的单位之间直接移送，不用交换包。").ToProblem();
+            return Refusal.OfField("sender-keys", "keys", "这是本系统自己的公钥，请填写对方的。同一系统里的单位之间直接移送，不用交换包。");
         if (await Own(db).AnyAsync(one => one.Name == name && one.SenderDivision != area, ct))
-            return Refusal.OfField("sender-name", "name", "这个单位已经用另一个区划代码登记过。代码填错的，请先移除那一条。").ToProblem();
+            return Refusal.OfField("sender-name", "name", "这个单位已经用另一个区划代码登记过。代码填错的，请先移除那一条。");
         return await Know(area, name, request.Keys, db, ct);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Know(string area, string name, string typedKeys, ExchangeDb db, CancellationToken ct)
+    private static async Task<Refusal?> Know(string area, string name, string typedKeys, ExchangeDb db, CancellationToken ct)
     {
         var keys = Attestations.Checkable(typedKeys);
         if (keys.Length == 0)
-            return Refusal.OfField("sender-keys", "keys", "这不是完整的公钥。请照对方“交换包”页面上显示的整行复制。").ToProblem();
+            return Refusal.OfField("sender-keys", "keys", "这不是完整的公钥。请照对方“交换包”页面上显示的整行复制。");
         var sender = await Own(db).SingleOrDefaultAsync(one => one.SenderDivision == area, ct);
         if (sender is null)
             db.Add(
@@ -91,16 +87,16 @@ internal static class KnowSender
             );
         (sender.Name, sender.PublicKeys, sender.KnownAt) = (name, keys, db.Now);
         await db.Commit(new AuditRecord("parcel-sender.know", "parcel-sender", sender.Id, $"登记发送方{name}").AddEvidence("config", new { area, keys }), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Forget(string id, ExchangeDb db, CancellationToken ct)
+    public static async Task<Refusal?> Forget(string id, ExchangeDb db, CancellationToken ct)
     {
         if (await Own(db).SingleOrDefaultAsync(one => one.Id == id, ct) is not { } sender)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.Remove(sender);
         await db.Commit(new AuditRecord("parcel-sender.forget", "parcel-sender", id, $"移除发送方{sender.Name}"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static IQueryable<KnownSender> Own(ExchangeDb db)

@@ -34,7 +34,7 @@ internal static class ReadParcels
         ["receivedAt"] = new("接收时间"),
     };
 
-    public static async Task<Results<Ok<Contents>, ProblemHttpResult>> Rows(
+    public static async Task<Outcome<Contents>> Rows(
         string id,
         [AsParameters] ListQuery query,
         ExchangeDb db,
@@ -43,18 +43,18 @@ internal static class ReadParcels
     )
     {
         if (await Find(id, db, ct) is not { } parcel)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!(await reader.Of(parcel, ct)).Try(out var table, out var why))
-            return why.ToProblem();
+            return why;
         var counts = table.Rows.CountBy(Tab).ToDictionary();
         var rows = table.Rows.FindAll(row => string.IsNullOrEmpty(query.State) || Tab(row) == query.State);
-        return TypedResults.Ok(new Contents(table.Headings, table.Imports, rows.ToPage(query, counts), table.Manifest.To is not null));
+        return new Contents(table.Headings, table.Imports, rows.ToPage(query, counts), table.Manifest.To is not null);
 
         static string Tab(ParcelRow row) => JsonNamingPolicy.CamelCase.ConvertName(row.State.ToString());
     }
 
     /// <summary>Its table as it came, for the import or for another program.</summary>
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Table(
+    public static async Task<Outcome<FileContentHttpResult>> Table(
         string id,
         ExchangeDb db,
         ParcelRows reader,
@@ -63,12 +63,12 @@ internal static class ReadParcels
     )
     {
         if (await Find(id, db, ct) is not { } parcel)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!(await reader.Of(parcel, ct)).Try(out var table, out var why))
-            return why.ToProblem();
+            return why;
         // Later parcels may have changed the same sources since.
         if (table.Imports && parcel.State == ParcelState.Finished)
-            return Refusal.Of("parcel-finished", "这个交换包已经办结，不能再导入。请让发送方把要更改的污染源再报一次。").ToProblem();
+            return Refusal.Of("parcel-finished", "这个交换包已经办结，不能再导入。请让发送方把要更改的污染源再报一次。");
         var rows = table.Imports ? table.Rows.FindAll(row => row.State == ParcelRowState.Waiting) : table.Rows;
         await auditTrail.Record(new AuditRecord("parcel.export", "parcel", id, $"取出交换包的表格 {rows.Count} 条"), ct);
         using var file = new MemoryStream();
@@ -77,7 +77,7 @@ internal static class ReadParcels
     }
 
     /// <summary>Says nothing of rows that still wait for the import.</summary>
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Receipt(
+    public static async Task<Outcome<FileContentHttpResult>> Receipt(
         string id,
         ExchangeDb db,
         ParcelRows reader,
@@ -86,12 +86,12 @@ internal static class ReadParcels
     )
     {
         if (await Find(id, db, ct) is not { } parcel)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!(await reader.Of(parcel, ct)).Try(out var table, out var why))
-            return why.ToProblem();
+            return why;
         var (settled, key) = (table.Rows.FindAll(row => row.State != ParcelRowState.Waiting), table.Headings.IndexOf(table.Manifest.KnownBy));
         if (settled.Count == 0)
-            return Refusal.Of("parcel-waiting", "这个交换包还没有导入，请导入后再出回执。").ToProblem();
+            return Refusal.Of("parcel-waiting", "这个交换包还没有导入，请导入后再出回执。");
         await auditTrail.Record(new AuditRecord("parcel.export", "parcel", id, $"出具交换包的回执 {settled.Count} 条"), ct);
         SheetColumn<ParcelRow>[] columns =
         [

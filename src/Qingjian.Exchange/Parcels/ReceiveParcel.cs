@@ -14,7 +14,7 @@ internal static class ReceiveParcel
 
     private sealed record Checked(Parcel Parcel, ParcelZip Zip, Manifest Manifest);
 
-    public static async Task<Results<Ok<Received>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Received>> Handle(
         Request request,
         ExchangeDb db,
         FileStore files,
@@ -24,16 +24,16 @@ internal static class ReceiveParcel
     )
     {
         if (await files.Find(request.FileIds, ct) is not [{ Size: <= ParcelZip.Max } file])
-            return Refusal.OfField("no-file", "fileIds", "请上传一个交换包；有几个的，按序号逐个接收。").ToProblem();
+            return Refusal.OfField("no-file", "fileIds", "请上传一个交换包；有几个的，按序号逐个接收。");
         if (!(await Check(file, files, db, ct)).Try(out var came, out var why) || !(await Unpack(came, files, ct)).Try(out var rows, out why))
         {
             await auditTrail.RecordRefusal(new AuditRecord("parcel.receive", "file", file.Id, $"接收交换包 {file.Name}"), why.Message, ct);
-            return why.ToProblem();
+            return why;
         }
         var (parcel, work) = (came.Parcel, workflow.BeginCreate(came.Parcel, "receive", $"核验通过，收到{came.Parcel.Count}条", ct).AttachDigest(file.Sha256));
         rows.ForEach(row => work.Publish(row));
         await workflow.Commit(parcel, work);
-        return TypedResults.Ok(new Received(parcel.Id));
+        return new Received(parcel.Id);
     }
 
     // What a partner sends enters the register by itself, with its attachments.

@@ -41,7 +41,7 @@ internal static class ServeRequest
         }
         catch (UnansweredException refused)
         {
-            return refused.Why.ToProblem(refused.Status);
+            return refused.Why.WithStatus(refused.Status).ToProblem();
         }
     }
 

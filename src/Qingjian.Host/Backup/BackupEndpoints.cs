@@ -174,7 +174,7 @@ internal static class BackupEndpoints
         );
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Make(
+    private static async Task<Refusal?> Make(
         IOptions<BackupOptions> options,
         BackupQueue queue,
         Jobs jobs,
@@ -184,7 +184,7 @@ internal static class BackupEndpoints
     )
     {
         if (FullPath(options.Value.Folder) is not { } below)
-            return Refusal.Of("backup-folder-unset", "还没有设置备份目录。请先在“系统设置”里设置备份。").ToProblem();
+            return Refusal.Of("backup-folder-unset", "还没有设置备份目录。请先在“系统设置”里设置备份。");
         var wish = new BackupWish(
             Chore.Make,
             NewId.Make(),
@@ -194,7 +194,7 @@ internal static class BackupEndpoints
         return await Ask(wish, new AuditRecord("backup.ask", "backup", wish.Id, "发起备份"), queue, jobs, auditTrail);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Check(
+    private static async Task<Refusal?> Check(
         string id,
         BackupBook book,
         BackupQueue queue,
@@ -206,17 +206,16 @@ internal static class BackupEndpoints
     )
     {
         if (await book.Find(id, ct) is not { } note)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!CheckBackup.IsThere(note))
-            return Refusal.Of("backup-away", "这份备份不在原来的目录，或者程序读不到它。请在它所在的机器上用命令 qingjian check 核验。").ToProblem();
+            return Refusal.Of("backup-away", "这份备份不在原来的目录，或者程序读不到它。请在它所在的机器上用命令 qingjian check 核验。");
         if (options.Value.FormerKeyOf(note.Folder) is { } number)
             return Refusal
-                .Of("backup-former-key", $"这份备份用的是以前的密钥（编号 {number}）。请在服务器上用命令 qingjian check 和那个密钥核验。")
-                .ToProblem();
+                .Of("backup-former-key", $"这份备份用的是以前的密钥（编号 {number}）。请在服务器上用命令 qingjian check 和那个密钥核验。");
         return await Ask(new(Chore.Check, id, note.Folder, caller.Current.Name), new AuditRecord("backup.check", "backup", id, "发起备份核验"), queue, jobs, auditTrail);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> BeginDrill(
+    private static async Task<Refusal?> BeginDrill(
         BackupBook book,
         BackupQueue queue,
         Jobs jobs,
@@ -228,18 +227,18 @@ internal static class BackupEndpoints
     )
     {
         if (!options.Value.CanDrill(database.Kind))
-            return Refusal.Of("drill-server-unset", "还没有指定演练用的数据库服务器。请按备份手册设置后重启。").ToProblem();
+            return Refusal.Of("drill-server-unset", "还没有指定演练用的数据库服务器。请按备份手册设置后重启。");
         if (await Drill.Newest(book, options.Value, ct) is not { } backup)
-            return Refusal.Of("backup-none", "没有可以演练的备份。请先做一次备份。").ToProblem();
+            return Refusal.Of("backup-none", "没有可以演练的备份。请先做一次备份。");
         var wish = new BackupWish(Chore.Drill, NewId.Make(), backup, caller.Current.Name);
         return await Ask(wish, new AuditRecord("backup.drill", "backup", wish.Id, "发起恢复演练"), queue, jobs, auditTrail);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Ask(BackupWish wish, AuditRecord audit, BackupQueue queue, Jobs jobs, AuditTrail auditTrail)
+    private static async Task<Refusal?> Ask(BackupWish wish, AuditRecord audit, BackupQueue queue, Jobs jobs, AuditTrail auditTrail)
     {
         jobs.DemandTrustedClock();
         if (!await queue.Take(wish))
-            return Refusal.Of("backup-running", "正在备份、核验或者演练，请等它结束。").ToProblem();
+            return Refusal.Of("backup-running", "正在备份、核验或者演练，请等它结束。");
         try
         {
             await auditTrail.Record(audit, CancellationToken.None);
@@ -250,7 +249,7 @@ internal static class BackupEndpoints
             throw;
         }
         jobs.Ask(typeof(RunBackups));
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static string? FullPath(string? folder) => folder is { Length: > 0 } ? Path.GetFullPath(folder) : null;

@@ -7,7 +7,7 @@ internal static class ConfirmRestore
 {
     private const string NotACopy = "本系统已是正式系统，无需确认。";
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> OnPage(
+    public static async Task<Refusal?> OnPage(
         MainDatabase database,
         AuditTrail auditTrail,
         ReadOnlyCopy copy,
@@ -17,11 +17,11 @@ internal static class ConfirmRestore
     {
         hold.Demand();
         if (await RestoreMark.Unconfirmed(database, ct) is not { } backupAt)
-            return Refusal.Of("not-restored", NotACopy).ToProblem();
+            return Refusal.Of("not-restored", NotACopy);
         await auditTrail.Record(ActOf(backupAt, "页面"), ct);
         await RestoreMark.Confirm(database, ct);
         await copy.ReleaseIfConfirmed(ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
     public static async Task<int> Run(string[] settings)

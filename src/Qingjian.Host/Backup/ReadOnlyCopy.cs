@@ -19,7 +19,7 @@ internal sealed class ReadOnlyCopy(MainDatabase database, ClockHold hold, IConfi
         || ReadingCalls.Includes(http)
         || Array.Exists(Allowed, path => http.Request.Path.StartsWithSegments(path))
             ? next(http)
-            : RestoredCopy.Refusal.ToProblem(StatusCodes.Status503ServiceUnavailable).ExecuteAsync(http);
+            : RestoredCopy.Refusal.WithStatus(StatusCodes.Status503ServiceUnavailable).ExecuteAsync(http);
 
     /// <summary>The numbers are made safe before anything may take one. They go on from the time of day, so a held clock keeps the copy waiting.</summary>
     public async Task ReleaseIfConfirmed(CancellationToken ct)

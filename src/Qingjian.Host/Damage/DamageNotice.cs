@@ -23,7 +23,7 @@ internal static class DamageNotice
             return next(http);
         http.Response.Headers.CacheControl = "no-store";
         return path.StartsWithSegments("/api") || path.StartsWithSegments("/health")
-            ? DatabaseDamage.Refusal.ToProblem(StatusCodes.Status503ServiceUnavailable).ExecuteAsync(http)
+            ? DatabaseDamage.Refusal.WithStatus(StatusCodes.Status503ServiceUnavailable).ExecuteAsync(http)
             : TypedResults.Text(Page, "text/html; charset=utf-8", statusCode: StatusCodes.Status503ServiceUnavailable).ExecuteAsync(http);
     }
 }

@@ -56,7 +56,7 @@ internal static class BackupSettings
         return TypedResults.Ok(new View(folders, places[0], places[1], beside, trial.Proposed, key, now.KeyNumber));
     }
 
-    private static async Task<Results<Ok<FolderTrial.Passed>, ProblemHttpResult>> TryFolder(
+    private static async Task<Outcome<FolderTrial.Passed>> TryFolder(
         OneFolder request,
         FolderTrial trial,
         AuditTrail auditTrail,
@@ -64,12 +64,12 @@ internal static class BackupSettings
     )
     {
         if (!trial.Try(request.Folder, "folder", 0).Try(out var passed, out var why))
-            return why.ToProblem();
+            return why;
         await auditTrail.Record(new AuditRecord("setting.try", "setting", Folders.Id, $"试写目录：{passed.Folder}"), ct);
-        return TypedResults.Ok(passed);
+        return passed;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> SetFolders(
+    private static async Task<Refusal?> SetFolders(
         NewFolders request,
         SettingsStore settingsStore,
         FolderTrial trial,
@@ -80,16 +80,16 @@ internal static class BackupSettings
         if (await settingsStore.Barred(Folders, request.Version, ct) is { } barred)
             return barred;
         if (options.Value.Cipher() is null)
-            return Refusal.OfField("backup-key-unset", "key", "请先生成并保管好备份密钥。").ToProblem();
+            return Refusal.OfField("backup-key-unset", "key", "请先生成并保管好备份密钥。");
         var room = Disk.SizeOf(trial.Data);
         if (!trial.Try(request.Folder, "folder", request.Folder == options.Value.Folder ? 0 : room).Try(out var first, out var why))
-            return why.ToProblem();
+            return why;
         if (UserInput.Text(request.SecondFolder).Length == 0)
             return await settingsStore.Save(Folders, new(request.Version, first.Folder) { Values = { ["Backup:Folder"] = first.Folder } }, ct);
         if (!trial.Try(request.SecondFolder, "secondFolder", request.SecondFolder == options.Value.SecondFolder ? 0 : room).Try(out var second, out why))
-            return why.ToProblem();
+            return why;
         if (FolderTrial.Overlap(first.Folder, second.Folder))
-            return Refusal.OfField("folder-same", "secondFolder", "第二存放处不能和备份目录相同，也不能互相包含。请选另一块磁盘上的目录。").ToProblem();
+            return Refusal.OfField("folder-same", "secondFolder", "第二存放处不能和备份目录相同，也不能互相包含。请选另一块磁盘上的目录。");
         var change = new SettingChange(request.Version, $"{first.Folder}，第二存放处 {second.Folder}")
         {
             Values = { ["Backup:Folder"] = first.Folder, ["Backup:SecondFolder"] = second.Folder },
@@ -104,10 +104,10 @@ internal static class BackupSettings
         return TypedResults.Ok(new MadeKey(key, NumberOf(key)));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> UseKey(KeptKey request, SettingsStore settingsStore, CancellationToken ct)
+    private static async Task<Refusal?> UseKey(KeptKey request, SettingsStore settingsStore, CancellationToken ct)
     {
         if (BackupKey.Parse(request.Key) is null)
-            return Refusal.OfField("backup-key-unfit", "key", "备份密钥应当是 44 个字符。请重新生成。").ToProblem();
+            return Refusal.OfField("backup-key-unfit", "key", "备份密钥应当是 44 个字符。请重新生成。");
         var change = new SettingChange(request.Version, $"启用编号 {NumberOf(request.Key)}")
         {
             Values = { ["Backup:KeyNumber"] = NumberOf(request.Key) },

@@ -53,7 +53,7 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, MainDatab
         );
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(
+    private static async Task<Refusal?> Set(
         NewPlace request,
         SettingsStore settingsStore,
         FolderTrial trial,
@@ -65,14 +65,14 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, MainDatab
         if (await settingsStore.Barred(Group, request.Version, ct) is { } barred)
             return barred;
         if (database.Shared)
-            return Refusal.Of("checkpoint-cluster", "集群的每台机器各有自己的第二存放处。请在各台机器的配置文件里设置。").ToProblem();
+            return Refusal.Of("checkpoint-cluster", "集群的每台机器各有自己的第二存放处。请在各台机器的配置文件里设置。");
         if (UserInput.Text(request.Folder).Length == 0)
             return await settingsStore.Save(Group, new(request.Version, "不另存"), ct);
         if (!trial.Try(request.Folder, "folder", 0).Try(out var place, out var why))
-            return why.ToProblem();
+            return why;
         // The checkpoint of another log would stop this one.
         if (place.Folder != options.Value.ChosenPlaceOf(database) && Directory.EnumerateFileSystemEntries(place.Folder).Any())
-            return Refusal.OfField("checkpoint-folder-used", "folder", "这个目录里已经有文件。请填一个空目录，或者在后面加一级新目录。").ToProblem();
+            return Refusal.OfField("checkpoint-folder-used", "folder", "这个目录里已经有文件。请填一个空目录，或者在后面加一级新目录。");
         var change = new SettingChange(request.Version, place.Folder)
         {
             Values = { ["Evidence:ChosenPlace"] = place.Folder, ["Evidence:ChosenFor"] = trial.Data },

@@ -20,12 +20,12 @@ internal static class MetricsEndpoint
             {
                 if (!options.Scraping || !Background.Wanted)
                 {
-                    door.Run(http => Problems.NotFound().ExecuteAsync(http));
+                    door.Run(http => Refusal.NotFound.ExecuteAsync(http));
                     return;
                 }
                 door.UseOpenTelemetryPrometheusScrapingEndpoint(http => Admits(http, options.Token));
                 door.Run(http =>
-                    Refusal.Of("metrics-closed", "运行指标只供本机或者持有令牌的监控系统读取，请联系系统管理员。").ToProblem(403).ExecuteAsync(http)
+                    Refusal.Of("metrics-closed", "运行指标只供本机或者持有令牌的监控系统读取，请联系系统管理员。").WithStatus(403).ExecuteAsync(http)
                 );
             }
         );

@@ -84,7 +84,7 @@ internal static class LocalTls
     }
 
     public static void MapPhoneAddress(this IEndpointRouteBuilder app) =>
-        app.MapGet("/api/phone-address", Read).Requires(Permission.ReadClues).WithTags("phone").WithSummary("手机访问本系统的地址");
+        app.MapGroup("/api").MapGet("/phone-address", Read).Requires(Permission.ReadClues).WithTags("phone").WithSummary("手机访问本系统的地址");
 
     private static void Configure(KestrelServerOptions kestrel, LocalAuthorities authorities)
     {

@@ -24,7 +24,7 @@ internal static class PlainRequests
         if (!Proxies.CameUnencrypted(http) || InnerCalls.IsInner(http) || request.Path.StartsWithSegments("/health"))
             return next(http);
         if (authorities is null || !HttpMethods.IsGet(request.Method) || request.Path.StartsWithSegments("/api"))
-            return Unencrypted.ToProblem(StatusCodes.Status403Forbidden).ExecuteAsync(http);
+            return Unencrypted.WithStatus(StatusCodes.Status403Forbidden).ExecuteAsync(http);
         var own = http.Connection.LocalIpAddress!;
         var authority = authorities.At(own);
         answer.Headers.CacheControl = "no-store";

@@ -17,21 +17,21 @@ internal static class AnalysisModule
         analysis.MapGet("/file", File).Requires(Permission.ReadReports).WithSummary("下载自助分析的结果");
     }
 
-    private static async Task<Results<Ok<AnalysisAnswer>, ProblemHttpResult>> Answer(
+    private static async Task<Outcome<AnalysisAnswer>> Answer(
         [AsParameters] AnalysisAddress asked,
         Analyst analyst,
         CancellationToken ct
     )
     {
         if (!(await analyst.Answer(asked.Question(), asked.Division, null, ct)).Try(out var answer, out var why))
-            return why.ToProblem();
+            return why;
         if (answer.Rows.Count <= MaxRows)
-            return TypedResults.Ok(answer);
+            return answer;
         var note = $"表格共{answer.Rows.Count}行，页面只列前{MaxRows}行；导出的Excel文件里是全部。";
-        return TypedResults.Ok(answer with { Rows = [.. answer.Rows.Take(MaxRows)], Notes = [.. answer.Notes, note] });
+        return answer with { Rows = [.. answer.Rows.Take(MaxRows)], Notes = [.. answer.Notes, note] };
     }
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> File(
+    private static async Task<Outcome<FileContentHttpResult>> File(
         [AsParameters] AnalysisAddress asked,
         Word<AnalysisFormat>? format,
         Analyst analyst,
@@ -44,7 +44,7 @@ internal static class AnalysisModule
     )
     {
         if (!(await analyst.Answer(asked.Question(), asked.Division, null, ct)).Try(out var answer, out var why))
-            return why.ToProblem();
+            return why;
         await auditTrail.Record(new AuditRecord("analysis.export", "list", asked.Dataset!, $"导出分析：{answer.Title}"), ct);
         var agency = await AnalysisFile.AgencyOf(caller.Current, officers, ct);
         var file = new AnalysisFile(agency, divisions.Called(answer.Area) + answer.Title, null, [new(answer.Title, answer)], clock.GetUtcNow());

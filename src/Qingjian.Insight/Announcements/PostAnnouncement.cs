@@ -27,16 +27,15 @@ internal sealed class PostAnnouncement(InsightDb db, Workflow<Announcement> work
             .WithSummary("发布送达公告");
     }
 
-    private async Task<Results<Ok<Posted>, ProblemHttpResult>> Hearing(string id, OfHearing request, CancellationToken ct)
+    private async Task<Outcome<Posted>> Hearing(string id, OfHearing request, CancellationToken ct)
     {
         if (await cases.Announceable(id, ct) is not { } file)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (file.Hearing is not { } hearing || hearing.At <= db.Now)
-            return Refusal.Of("no-hearing", "本案没有将要公开举行的听证。请先通知听证；不公开举行的不发公告（《行政处罚法》第六十四条）。").ToProblem();
+            return Refusal.Of("no-hearing", "本案没有将要公开举行的听证。请先通知听证；不公开举行的不发公告（《行政处罚法》第六十四条）。");
         if (!request.Open)
             return Refusal
-                .OfField("hearing-closed", "open", "涉及国家秘密、商业秘密或者个人隐私的，听证不公开举行，不发公告（《行政处罚法》第六十四条）。")
-                .ToProblem();
+                .OfField("hearing-closed", "open", "涉及国家秘密、商业秘密或者个人隐私的，听证不公开举行，不发公告（《行政处罚法》第六十四条）。");
         var text =
             $"依据《中华人民共和国行政处罚法》第六十四条，我局就{file.Title}公开举行听证。\n时间：{PaperWords.Of(hearing.At)}\n地点：{hearing.Place}\n"
             + $"需要旁听的，请在听证开始前与我局联系。\n联系电话：{file.Phone}";
@@ -44,18 +43,18 @@ internal sealed class PostAnnouncement(InsightDb db, Workflow<Announcement> work
         return await Post(id, file, words, null, ct);
     }
 
-    private async Task<Results<Ok<Posted>, ProblemHttpResult>> Service(string id, string paperId, OfService request, CancellationToken ct)
+    private async Task<Outcome<Posted>> Service(string id, string paperId, OfService request, CancellationToken ct)
     {
         if (await cases.Announceable(id, ct) is not { } file)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (file.Unserved.FirstOrDefault(each => each.PaperId == paperId) is not { } paper)
-            return Refusal.Of("not-for-service", "这份文书没有等待期满的送达公告（《民事诉讼法》第九十五条）。请先在案件的文书旁点“公告”。").ToProblem();
+            return Refusal.Of("not-for-service", "这份文书没有等待期满的送达公告（《民事诉讼法》第九十五条）。请先在案件的文书旁点“公告”。");
         if (paper.AnnouncedOn > db.Today)
-            return Refusal.Of("announce-day", $"送达公告定于{BeijingTime.InChinese(paper.AnnouncedOn)}刊登，请到那一天再发布。").ToProblem();
+            return Refusal.Of("announce-day", $"送达公告定于{BeijingTime.InChinese(paper.AnnouncedOn)}刊登，请到那一天再发布。");
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (book.Deadlines.Compute(new DeadlineRequest("service_public_notice", paper.AnnouncedOn)) is not DeadlineAnswer.Known(var time))
-            return Refusal.Of("public-notice", "公告送达的期限无法计算，请系统管理员核对工作日历。").ToProblem();
+            return Refusal.Of("public-notice", "公告送达的期限无法计算，请系统管理员核对工作日历。");
         var text =
             $"{file.PartyName}：\n因无法以其他方式送达，依据《中华人民共和国行政处罚法》第六十一条、《中华人民共和国民事诉讼法》第九十五条，现向{file.You}公告送达{paper.Name}。{paper.Gist}\n"
             + $"请到我局领取文书。自{PaperWords.Of(paper.AnnouncedOn)}公告之日起经过{time.Rule.LimitOnPaper}，即{PaperWords.Of(time.OpensOn)}，视为送达。\n地址：{file.Address}\n联系电话：{file.Phone}";
@@ -64,12 +63,12 @@ internal sealed class PostAnnouncement(InsightDb db, Workflow<Announcement> work
 
     private sealed record Words(AnnouncementKind Kind, string PaperId, string Title, string Text, DateOnly LastDay);
 
-    private async Task<Results<Ok<Posted>, ProblemHttpResult>> Post(string caseId, CaseInPublic file, Words words, string? reason, CancellationToken ct)
+    private async Task<Outcome<Posted>> Post(string caseId, CaseInPublic file, Words words, string? reason, CancellationToken ct)
     {
         if (await db.Publications.Withholding(caseId).AnyAsync(ct))
-            return Refusal.Of("case-withheld", "本案的决定不予公开或者正在提请不予公开，不得在网站上公告（《生态环境行政处罚办法》第六十三条）。").ToProblem();
+            return Refusal.Of("case-withheld", "本案的决定不予公开或者正在提请不予公开，不得在网站上公告（《生态环境行政处罚办法》第六十三条）。");
         if (await db.Set<Announcement>().Running().AnyAsync(a => a.PaperId == words.PaperId && a.Kind == words.Kind, ct))
-            return Refusal.Of("announced", "这份公告已经发布，不必再发。").ToProblem();
+            return Refusal.Of("announced", "这份公告已经发布，不必再发。");
         var bytes = Encoding.UTF8.GetBytes($"{words.Title}\n{words.Text}");
         var notice = new Announcement
         {
@@ -89,6 +88,6 @@ internal sealed class PostAnnouncement(InsightDb db, Workflow<Announcement> work
         var work = workflow.BeginCreate(notice, "post", "发布", ct).WithReason(reason).AttachDigest(notice.Sha256);
         work.Audit.AddEvidence("publish", notice.Sha256, bytes.Length);
         await workflow.Commit(notice, work);
-        return TypedResults.Ok(new Posted(notice.Id));
+        return new Posted(notice.Id);
     }
 }

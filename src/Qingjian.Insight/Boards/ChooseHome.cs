@@ -18,15 +18,15 @@ internal static class ChooseHome
         return TypedResults.Ok(new Choice(home?.BoardId ?? ""));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Choose(Choice choice, InsightDb db, CancellationToken ct)
+    private static async Task<Refusal?> Choose(Choice choice, InsightDb db, CancellationToken ct)
     {
         if (await db.FindBoard(choice.BoardId.Length > 0 ? choice.BoardId : BoardTemplates.All[0].Id, ct) is not { } board)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (await db.FindAsync<HomeBoard>([db.Caller.PersonId], ct) is { } home)
             home.BoardId = choice.BoardId;
         else
             db.Add(new HomeBoard { PersonId = db.Caller.PersonId, BoardId = choice.BoardId });
         await db.Commit(new AuditRecord("board.home", Board.Type, board.Id, $"把“{board.Title}”设为首页"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

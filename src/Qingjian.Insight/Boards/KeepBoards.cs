@@ -26,15 +26,15 @@ internal static class KeepBoards
     private static async Task<Ok<IEnumerable<View>>> List(InsightDb db, CancellationToken ct) =>
         TypedResults.Ok((await Own(db).OrderBy(board => board.Title).ToListAsync(ct)).Concat(BoardTemplates.All).Select(board => Show(board, db.Caller)));
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Read(string id, InsightDb db, CancellationToken ct) =>
-        await db.FindBoard(id, ct) is { } board ? TypedResults.Ok(Show(board, db.Caller)) : Problems.NotFound();
+    private static async Task<Outcome<View>> Read(string id, InsightDb db, CancellationToken ct) =>
+        await db.FindBoard(id, ct) is { } board ? Show(board, db.Caller) : Refusal.NotFound;
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Make(Request request, InsightDb db, CancellationToken ct)
+    private static async Task<Outcome<View>> Make(Request request, InsightDb db, CancellationToken ct)
     {
         if (Fault(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (await Own(db).CountAsync(ct) >= MaxBoards)
-            return Refusal.Of("board-too-many", $"每人最多{MaxBoards}个看板，请先删除不用的。").ToProblem();
+            return Refusal.Of("board-too-many", $"每人最多{MaxBoards}个看板，请先删除不用的。");
         var board = new Board
         {
             Id = NewId.Make(),
@@ -47,36 +47,36 @@ internal static class KeepBoards
         return await Keep(board, request, "make", "新建", db, ct);
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Arrange(string id, Request request, InsightDb db, CancellationToken ct)
+    private static async Task<Outcome<View>> Arrange(string id, Request request, InsightDb db, CancellationToken ct)
     {
         if (await db.FindBoard(id, ct) is not { } board)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if ((Foreign(board, db.Caller) ?? Fault(request)) is { } why)
-            return why.ToProblem();
+            return why;
         if (board.Version != request.Version)
-            return Problems.ChangedByOther();
+            return Refusal.ChangedByOther;
         return await Keep(board, request, "arrange", "修改", db, ct);
     }
 
     // Reports that were made of it stay.
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, InsightDb db, CancellationToken ct)
+    private static async Task<Refusal?> Remove(string id, InsightDb db, CancellationToken ct)
     {
         if (await db.FindBoard(id, ct) is not { } board)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (Foreign(board, db.Caller) is { } why)
-            return why.ToProblem();
+            return why;
         db.Remove(board);
         db.RemoveRange(await db.Set<HomeBoard>().Where(home => home.BoardId == id).ToListAsync(ct));
         await db.Commit(new AuditRecord("board.remove", Board.Type, id, $"删除看板“{board.Title}”"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
-    private static async Task<Ok<View>> Keep(Board board, Request request, string act, string word, InsightDb db, CancellationToken ct)
+    private static async Task<View> Keep(Board board, Request request, string act, string word, InsightDb db, CancellationToken ct)
     {
         (board.Title, board.Period) = (UserInput.Line(request.Title), request.Period);
         board.Pieces = [.. request.Pieces.Select(piece => piece with { Title = UserInput.Line(piece.Title) })];
         await db.Commit(new AuditRecord($"board.{act}", Board.Type, board.Id, $"{word}看板“{board.Title}”"), ct);
-        return TypedResults.Ok(Show(board, db.Caller));
+        return Show(board, db.Caller);
     }
 
     private static Refusal? Fault(Request request) =>

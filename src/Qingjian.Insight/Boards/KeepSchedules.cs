@@ -20,7 +20,7 @@ internal static class KeepSchedules
     private static async Task<Ok<List<View>>> List(InsightDb db, CancellationToken ct) =>
         TypedResults.Ok((await Own(db).OrderBy(each => each.DueOn).ThenBy(each => each.Title).ToListAsync(ct)).ConvertAll(Show));
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Begin(
+    private static async Task<Outcome<View>> Begin(
         Request request,
         HttpContext http,
         InsightDb db,
@@ -29,10 +29,10 @@ internal static class KeepSchedules
     )
     {
         if (!Enum.IsDefined(request.Rhythm) || await db.FindBoard(request.BoardId, ct) is not { } board)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var post = db.Caller.PostId;
         if (await Own(db).AnyAsync(each => each.PostId == post && each.BoardId == board.Id && each.Rhythm == request.Rhythm, ct))
-            return Refusal.OfField("schedule-exists", "rhythm", $"这个看板已经{request.Rhythm.InChinese()}生成报告，请在“定时报告”里查看。").ToProblem();
+            return Refusal.OfField("schedule-exists", "rhythm", $"这个看板已经{request.Rhythm.InChinese()}生成报告，请在“定时报告”里查看。");
         var schedule = new BoardSchedule
         {
             Id = NewId.Make(),
@@ -45,16 +45,16 @@ internal static class KeepSchedules
             DueOn = request.Rhythm.Around(db.Today).From,
         };
         db.Add(schedule);
-        return await issue.Of(schedule, ct) is { } why ? why.ToProblem() : TypedResults.Ok(Show(schedule));
+        return await issue.Of(schedule, ct) is { } why ? why : Show(schedule);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, InsightDb db, CancellationToken ct)
+    private static async Task<Refusal?> End(string id, InsightDb db, CancellationToken ct)
     {
         if (await Own(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } schedule)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.Remove(schedule);
         await db.Commit(new AuditRecord("board.unschedule", Board.Type, schedule.BoardId, $"取消定时报告“{schedule.Title}”"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static IQueryable<BoardSchedule> Own(InsightDb db)

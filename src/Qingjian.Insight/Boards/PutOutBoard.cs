@@ -17,7 +17,7 @@ internal sealed class PutOutBoard(InsightDb db, Analyst analyst, IDivisions divi
         string? Segment = null
     );
 
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<FileContentHttpResult>> Handle(
         string id,
         [AsParameters] Request asked,
         InsightDb db,
@@ -26,13 +26,13 @@ internal sealed class PutOutBoard(InsightDb db, Analyst analyst, IDivisions divi
     )
     {
         if (await db.FindBoard(id, ct) is not { } board)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var today = db.Today;
         if (
             !AnalysisDays.Of(asked.Period?.Value ?? board.Period, asked.From, asked.To, today, today).Try(out var days, out var why)
             || !(await output.Of(board, days, asked.Division, null, ct)).Try(out var file, out why)
         )
-            return why.ToProblem();
+            return why;
         await db.Commit(new AuditRecord("board.export", Board.Type, board.Id, $"导出{file.Title}"), ct);
         return file.Download(asked.Format?.Value ?? AnalysisFormat.Docx);
     }

@@ -38,10 +38,10 @@ internal static class ReadIssues
         issues.MapGet("/{id}/file", File).Requires(Permission.ReadReports).WithSummary("下载一期定时报告");
     }
 
-    private static async Task<Results<Ok<Row>, ProblemHttpResult>> Read(string id, InsightDb db, CancellationToken ct) =>
-        await Own(db).Where(issue => issue.Id == id).Select(Definition.View).FirstOrDefaultAsync(ct) is { } row ? TypedResults.Ok(row) : Problems.NotFound();
+    private static async Task<Outcome<Row>> Read(string id, InsightDb db, CancellationToken ct) =>
+        await Own(db).Where(issue => issue.Id == id).Select(Definition.View).FirstOrDefaultAsync(ct) is { } row ? row : Refusal.NotFound;
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> File(
+    private static async Task<Outcome<FileContentHttpResult>> File(
         string id,
         Word<AnalysisFormat>? format,
         InsightDb db,
@@ -49,7 +49,7 @@ internal static class ReadIssues
     )
     {
         if (await Own(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } issue)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         await db.Commit(new AuditRecord("board.export", Board.Type, issue.BoardId, $"下载{issue.Title}"), ct);
         var kind = format?.Value ?? AnalysisFormat.Docx;
         return AnalysisFile.Download(kind is AnalysisFormat.Xlsx ? issue.Xlsx : issue.Docx, issue.Title, kind);

@@ -28,12 +28,12 @@ internal static class CountingModule
             ))
         );
 
-    private static async Task<Results<Ok<CountedTable>, ProblemHttpResult>> Table(
+    private static async Task<Outcome<CountedTable>> Table(
         string key,
         [AsParameters] CountQuestion question,
         Counter counter,
         IDivisions divisions,
         CallerContext caller,
         CancellationToken ct
-    ) => divisions.Within(caller.Current, question.Division).Try(out _, out var why) ? (await counter.Table(key, question, ct)).ToAnswer() : why.ToProblem();
+    ) => divisions.Within(caller.Current, question.Division).Try(out _, out var why) ? await counter.Table(key, question, ct) : why;
 }

@@ -15,7 +15,7 @@ internal static class ListCounted
     /// <param name="Where">As a <see cref="CountQuestion"/> has it.</param>
     internal sealed record Behind(string? Measure = null, string? Where = null);
 
-    public static async Task<Results<Ok<Page<Row>>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Page<Row>>> Handle(
         string key,
         [AsParameters] ListQuery query,
         [AsParameters] Behind behind,
@@ -25,13 +25,13 @@ internal static class ListCounted
     )
     {
         if (!(await Select(key, query, behind, counter, ct)).Try(out var selection, out var why))
-            return why.ToProblem();
+            return why;
         var (measure, found) = (selection.Measures[0], Found(selection, query));
         var counts = measure.How is Aggregate.Rate ? found.CountBy(row => Tab(measure, row)).ToDictionary() : null;
-        return TypedResults.Ok(Shown(found, measure, query).ToPage(query, counts, each => View(each, selection, divisions)));
+        return Shown(found, measure, query).ToPage(query, counts, each => View(each, selection, divisions));
     }
 
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
+    public static async Task<Outcome<FileStreamHttpResult>> Export(
         string key,
         [AsParameters] ListQuery query,
         [AsParameters] Behind behind,
@@ -42,7 +42,7 @@ internal static class ListCounted
     )
     {
         if (!(await Select(key, query, behind, counter, ct)).Try(out var selection, out var why))
-            return why.ToProblem();
+            return why;
         var measure = selection.Measures[0];
         var (shown, title) = (Shown(Found(selection, query), measure, query), $"{measure.Title}明细");
         var columns = new SheetColumns<Row>

@@ -13,7 +13,7 @@ internal sealed class ApplyForRepair(InsightDb db, Workflow<CreditRepair> workfl
 
     internal sealed record Applied(string Id);
 
-    public static Task<Results<Ok<Applied>, ProblemHttpResult>> Handle(string id, Request request, ApplyForRepair act, CancellationToken ct) =>
+    public static Task<Outcome<Applied>> Handle(string id, Request request, ApplyForRepair act, CancellationToken ct) =>
         act.Do(id, request, ct);
 
     /// <summary>Why it cannot be asked for now; null when it can.</summary>
@@ -25,17 +25,17 @@ internal sealed class ApplyForRepair(InsightDb db, Workflow<CreditRepair> workfl
     public void SetDue(CreditRepair repair) =>
         repair.DueAt = book.Calendar.DueAfter(repair.AskedAt, terms.On(BeijingTime.DayOf(repair.AskedAt)).Body.AnswerWorkingDays);
 
-    private async Task<Results<Ok<Applied>, ProblemHttpResult>> Do(string id, Request request, CancellationToken ct)
+    private async Task<Outcome<Applied>> Do(string id, Request request, CancellationToken ct)
     {
         if (await db.Publications.OfParty(db.Caller).SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if ((await Guard(publication, ct) ?? FormFields.Validate(request)) is { } why)
-            return why.ToProblem();
+            return why;
         if (!request.Promised)
-            return Refusal.OfField("repair-promise", "promised", "申请信用修复须作出守信承诺。").ToProblem();
+            return Refusal.OfField("repair-promise", "promised", "申请信用修复须作出守信承诺。");
         IReadOnlyList<string> proofs = [.. (request.FileIds ?? []).Distinct()];
         if ((await files.Find(proofs, ct)).Count < proofs.Count)
-            return Refusal.OfField("file-unknown", "fileIds", "有附件没有上传完，请重新上传。").ToProblem();
+            return Refusal.OfField("file-unknown", "fileIds", "有附件没有上传完，请重新上传。");
         var repair = new CreditRepair
         {
             Id = NewId.Make(),
@@ -52,6 +52,6 @@ internal sealed class ApplyForRepair(InsightDb db, Workflow<CreditRepair> workfl
         // Of two applications at once, one finds the publication changed.
         publication.RepairId = repair.Id;
         await workflow.Commit(repair, workflow.BeginCreate(repair, "apply", db.Caller.EnterpriseId is null ? "登记书面申请" : "申请信用修复", ct));
-        return TypedResults.Ok(new Applied(repair.Id));
+        return new Applied(repair.Id);
     }
 }

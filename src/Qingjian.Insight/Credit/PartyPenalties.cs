@@ -61,7 +61,7 @@ internal static class PartyPenalties
     private static IQueryable<Publication> Found(InsightDb db, ListQuery query) =>
         db.Publications.AsNoTracking().OfParty(db.Caller).Between(query, p => p.DecidedOn);
 
-    private static async Task<Results<Ok<Outlook>, ProblemHttpResult>> Read(
+    private static async Task<Outcome<Outlook>> Read(
         string id,
         InsightDb db,
         RepairConditions conditions,
@@ -70,16 +70,14 @@ internal static class PartyPenalties
     )
     {
         if (await db.Publications.AsNoTracking().OfParty(db.Caller).SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var asked = await db.Set<CreditRepair>().AsNoTracking().Where(r => r.PublicationId == id).OrderByDescending(r => r.AskedAt).ToListAsync(ct);
-        return TypedResults.Ok(
-            new Outlook(
+        return new Outlook(
                 RowOf(publication),
                 publication is { State: PublicationState.Published, NoPenalty: false } ? await conditions.Of(publication, ct) : [],
                 (await apply.Guard(publication, ct))?.Message,
                 asked.ConvertAll(ReadRepairs.RowOf)
-            )
-        );
+            );
     }
 
     private static Row RowOf(Publication p) => new(p.Id, p.Number, p.Title, p.State, p.Serious, p.DecidedOn, p.RepairFrom, p.ShownUntil);

@@ -44,20 +44,11 @@ internal static class ReadBatches
         batches.MapGet("/{id}/file", Download).Requires(Permission.Publish).WithSummary("下载信用报送文件");
     }
 
-    private static async Task<Results<Ok<IReadOnlyList<Line>>, ProblemHttpResult>> Entries(
-        string id,
-        InsightDb db,
-        CreditFormats formats,
-        ICasePublicity cases,
-        IOfficers people,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<IReadOnlyList<Line>>> Entries([ById<InsightDb>] CreditBatch batch, InsightDb db, CreditFormats formats, ICasePublicity cases, IOfficers people, CancellationToken ct)
     {
-        if (await db.Set<CreditBatch>().AsNoTracking().SingleOrDefaultAsync(b => b.Id == id, ct) is not { } batch)
-            return Problems.NotFound();
         var format = formats.Of(batch, db.Today);
         var code = batch.SealedOn is null ? (await people.Organisation(batch.AgencyId, ct))?.CreditCode : batch.AgencyCode;
-        return TypedResults.Ok<IReadOnlyList<Line>>([
+        return (IReadOnlyList<Line>)[
             .. from row in await Fill(batch, code, db, cases, ct)
             let facts = row.Entry.Facts
             select new Line(
@@ -69,30 +60,20 @@ internal static class ReadBatches
                 row.Entry.DueOn,
                 format.Gaps(facts, code, row.Identity)
             ),
-        ]);
+        ];
     }
 
     // Headings in the first row and nothing above them, as the platforms read it: xlsx in Chinese, csv by the names for machines.
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(
-        string id,
-        string? format,
-        InsightDb db,
-        CreditFormats formats,
-        ICasePublicity cases,
-        AuditTrail auditTrail,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<FileContentHttpResult>> Download([ById<InsightDb>] CreditBatch batch, string? format, InsightDb db, CreditFormats formats, ICasePublicity cases, AuditTrail auditTrail, CancellationToken ct)
     {
-        if (await db.Set<CreditBatch>().AsNoTracking().SingleOrDefaultAsync(b => b.Id == id, ct) is not { } batch)
-            return Problems.NotFound();
         if (batch.SealedOn is not { } day)
-            return Refusal.Of("batch-not-sealed", "请先定稿，再下载报送文件。").ToProblem();
+            return Refusal.Of("batch-not-sealed", "请先定稿，再下载报送文件。");
         var (list, rows) = (formats.Of(batch, day), await Fill(batch, batch.AgencyCode, db, cases, ct));
         var identities = list.Columns.Any(column => column.Value == CreditValue.IdentityNumber) ? rows.Count(row => row.Identity is not null) : 0;
         if (identities > 0 && !db.Caller.May(Permission.ExportIdentities))
-            return Refusal.Of("batch-identities", "这批文件含有自然人的证件号码，请由法制审核人员下载。").ToProblem();
+            return Refusal.Of("batch-identities", "这批文件含有自然人的证件号码，请由法制审核人员下载。");
         var said = $"下载{batch.FormatName}报送文件 {rows.Count} 条{(identities > 0 ? $"，含证件号码 {identities} 个" : "")}";
-        await auditTrail.Record(new AuditRecord("credit-batch.export", "credit-batch", id, said), ct);
+        await auditTrail.Record(new AuditRecord("credit-batch.export", "credit-batch", batch.Id, said), ct);
 
         using var file = new MemoryStream();
         var csv = string.Equals(format, "csv", StringComparison.OrdinalIgnoreCase);

@@ -29,8 +29,8 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
     /// <summary>Whom the caller can ask.</summary>
     public static Ok<IReadOnlyList<Division>> Areas(InsightDb db, IDivisions divisions) => TypedResults.Ok(divisions.PartsOf(db.Caller.DivisionCode));
 
-    public static async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, AskCounties input, CancellationToken ct) =>
-        (await input.Ask(request, ct)).ToAnswer();
+    public static async Task<Outcome<Asked>> Handle(Request request, AskCounties input, CancellationToken ct) =>
+        await input.Ask(request, ct);
 
     private async Task<Outcome<Asked>> Ask(Request request, CancellationToken ct)
     {

@@ -29,10 +29,10 @@ internal static class MergeReplies
         IReadOnlyList<CanvassSum> Sums
     );
 
-    public static async Task<Results<Ok<Table>, ProblemHttpResult>> Read(string id, InsightDb db, Prefill prefill, CancellationToken ct) =>
-        await Merge(id, db, prefill, ct) is { } table ? TypedResults.Ok(table) : Problems.NotFound();
+    public static async Task<Outcome<Table>> Read(string id, InsightDb db, Prefill prefill, CancellationToken ct) =>
+        await Merge(id, db, prefill, ct) is { } table ? table : Refusal.NotFound;
 
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
+    public static async Task<Outcome<FileStreamHttpResult>> Export(
         string id,
         [AsParameters] SheetRequest sheet,
         InsightDb db,
@@ -41,7 +41,7 @@ internal static class MergeReplies
     )
     {
         if (await Merge(id, db, prefill, ct) is not { } table)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         // No row stands for the sums.
         var columns = new SheetColumns<Row?> { ["area"] = new("地区", row => row?.Area ?? "合计") };
         foreach (var (at, column) in table.Columns.Index())

@@ -84,12 +84,11 @@ internal static class PublicDecisions
                 .ToPage(query, LastWithdrawn, d => new Withdrawal(d.Id, d.Number, d.Agency, d.DecidedOn, d.WithdrawnAt, d.WithdrawnReason), ct)
         );
 
-    private static async Task<Results<Ok<PublicPage>, ProblemHttpResult>> Read(string id, InsightDb db, CancellationToken ct)
+    private static async Task<Outcome<PublicPage>> Read(string id, InsightDb db, CancellationToken ct)
     {
         if (await db.Decisions.AsNoTracking().SingleOrDefaultAsync(d => d.Id == id, ct) is not { } d)
-            return Problems.NotFound();
-        return TypedResults.Ok(
-            d is { WithdrawnAt: null, EndedAt: null }
+            return Refusal.NotFound;
+        return d is { WithdrawnAt: null, EndedAt: null }
                 ? new PublicPage(
                     d.Id,
                     d.Number,
@@ -132,7 +131,6 @@ internal static class PublicDecisions
                 {
                     EndedAt = d.EndedAt,
                     EndNote = d.EndNote,
-                }
-        );
+                };
     }
 }

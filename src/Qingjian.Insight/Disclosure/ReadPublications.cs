@@ -72,12 +72,11 @@ internal static class ReadPublications
         publications.MapGet("/{id}", Read).Requires(Permission.ReadPublicity).WithSummary("决定公开的详情");
     }
 
-    private static async Task<Results<Ok<PublicationFile>, ProblemHttpResult>> Read(string id, InsightDb db, Workflow<Publication> workflow, CancellationToken ct)
+    private static async Task<Outcome<PublicationFile>> Read(string id, InsightDb db, Workflow<Publication> workflow, CancellationToken ct)
     {
         if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } p)
-            return Problems.NotFound();
-        return TypedResults.Ok(
-            new PublicationFile(
+            return Refusal.NotFound;
+        return new PublicationFile(
                 Row(p),
                 p.Version,
                 p.Fields,
@@ -96,8 +95,7 @@ internal static class ReadPublications
                 WithheldFor = p.WithheldFor,
                 WithheldReason = p.WithheldReason,
                 FallReason = p.FallReason,
-            }
-        );
+            };
     }
 
     private static PublicationRow Row(Publication p) =>

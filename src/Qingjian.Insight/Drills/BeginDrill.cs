@@ -5,7 +5,7 @@ internal static class BeginDrill
 {
     internal sealed record Begun(string Id);
 
-    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Begun>> Handle(
         DrillPlan plan,
         InsightDb db,
         DrillForm form,
@@ -21,8 +21,8 @@ internal static class BeginDrill
             BegunAt = db.Now,
         };
         if (await form.Fill(drill, plan, ct) is { } why)
-            return why.ToProblem();
+            return why;
         await workflow.Commit(drill, workflow.BeginCreate(drill, "begin", $"发起，{drill.Participants.Count}人参加", ct).AddEvidenceDetail(drill.Items));
-        return TypedResults.Ok(new Begun(drill.Id));
+        return new Begun(drill.Id);
     }
 }

@@ -34,12 +34,12 @@ internal static class ReadDrills
             new Choices([.. form.Measures], (await personnel.Present(ct)).Select(person => new Candidate(person.Id, person.Name, person.Organisation)))
         );
 
-    private static async Task<Results<Ok<DrillRanks>, ProblemHttpResult>> Ranks(string id, InsightDb db, RankDrill rank, CancellationToken ct)
+    private static async Task<Outcome<DrillRanks>> Ranks(string id, InsightDb db, RankDrill rank, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not { } drill)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!(await RanksOf(drill, db, rank, ct)).Try(out var ranks, out var why))
-            return why.ToProblem();
+            return why;
         // A guest sees all points, and the rows of his own area's people alone.
         var officers = ranks.Officers.Select(one =>
             one.Person.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal)
@@ -49,10 +49,10 @@ internal static class ReadDrills
                     Marks = [.. one.Marks.Select(mark => mark with { Path = null })],
                 }
         );
-        return TypedResults.Ok(ranks with { Officers = [.. officers] });
+        return ranks with { Officers = [.. officers] };
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
+    private static async Task<Outcome<FileStreamHttpResult>> Export(
         string id,
         [AsParameters] SheetRequest sheet,
         InsightDb db,
@@ -61,9 +61,9 @@ internal static class ReadDrills
     )
     {
         if (await Find(id, db, ct) is not { } drill)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!(await RanksOf(drill, db, rank, ct)).Try(out var ranks, out var why))
-            return why.ToProblem();
+            return why;
         var units = ranks.Units.ToDictionary(unit => unit.Id);
         var columns = new SheetColumns<OfficerRank>
         {

@@ -10,15 +10,15 @@ internal static class ReadEvaluation
         evaluation.MapGet("/hints", Hints).Requires(Permission.KeepStaffFiles).WithSummary("廉政风险提示");
     }
 
-    private static async Task<Results<Ok<EvaluationSheet>, ProblemHttpResult>> Sheet(
+    private static async Task<Outcome<EvaluationSheet>> Sheet(
         [AsParameters] AskedExtent asked,
         InsightDb db,
         IDivisions divisions,
         DrawUpSheet draw,
         CancellationToken ct
-    ) => asked.Settle(db, divisions).Try(out var extent, out var why) ? (await draw.Of(extent, ct)).ToAnswer() : why.ToProblem();
+    ) => asked.Settle(db, divisions).Try(out var extent, out var why) ? await draw.Of(extent, ct) : why;
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
+    private static async Task<Outcome<FileStreamHttpResult>> Export(
         [AsParameters] AskedExtent asked,
         [AsParameters] SheetRequest request,
         InsightDb db,
@@ -28,13 +28,13 @@ internal static class ReadEvaluation
     ) =>
         asked.Settle(db, divisions).Try(out var extent, out var why) && (await draw.Of(extent, ct)).Try(out var sheet, out why)
             ? await SheetLines.Export(sheet, "执法效能评估", "list", request, ct)
-            : why.ToProblem();
+            : why;
 
-    private static async Task<Results<Ok<IntegrityHints.Found>, ProblemHttpResult>> Hints(
+    private static async Task<Outcome<IntegrityHints.Found>> Hints(
         [AsParameters] AskedExtent asked,
         InsightDb db,
         IDivisions divisions,
         IntegrityHints hints,
         CancellationToken ct
-    ) => asked.Settle(db, divisions).Try(out var extent, out var why) ? (await hints.Of(extent, ct)).ToAnswer() : why.ToProblem();
+    ) => asked.Settle(db, divisions).Try(out var extent, out var why) ? await hints.Of(extent, ct) : why;
 }

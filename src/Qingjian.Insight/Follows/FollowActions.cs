@@ -36,31 +36,23 @@ internal static class FollowActions
         follows.MapPost("/{code}/end", End).Open().WithSummary("取消关注");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Ask(
-        Request request,
-        PublicSources sources,
-        IOptions<PublicOptions> installation,
-        IServiceScopeFactory scopes,
-        CancellationToken ct
-    )
+    private static async Task<Refusal?> Ask([Validated] Request request, PublicSources sources, IOptions<PublicOptions> installation, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (PublicMail.Read(request.Address) is not { } address)
-            return Refusal.OfField("follow-address", "address", "请填写完整的邮箱地址，如name@example.com。").ToProblem();
+            return Refusal.OfField("follow-address", "address", "请填写完整的邮箱地址，如name@example.com。");
         await using var scope = scopes.AsSystem();
         var input = scope.ServiceProvider;
         if (installation.Value.Address.Length == 0 || !await input.GetRequiredService<PublicMail>().IsThere(ct))
-            return Refusal.Of("follow-no-mail", "现在不能用邮件关注，请改用订阅地址。").ToProblem();
+            return Refusal.Of("follow-no-mail", "现在不能用邮件关注，请改用订阅地址。");
         if (await sources.In(request.EnterpriseId, request.Division, ct) is not [var known, ..])
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var (db, box) = (input.GetRequiredService<InsightDb>(), input.GetRequiredService<SecretBox>());
         var open = await db.Follows.AsNoTracking().Where(f => f.ConfirmedAt == null).Select(f => f.SealedAddress).ToListAsync(ct);
         if (open.Count >= MaxOpen)
-            return Refusal.Of("follow-many", "现在申请的人太多，请过一天再试，或者改用订阅地址。").ToProblem();
+            return Refusal.Of("follow-many", "现在申请的人太多，请过一天再试，或者改用订阅地址。");
         // Whoever asks too often is told nothing else: the answer would say that the address is known.
         if (open.Count(each => box.Open(each) == address) >= MaxAsked)
-            return TypedResults.NoContent();
+            return null;
         var made = new Follow
         {
             Id = NewId.Make(),
@@ -74,16 +66,16 @@ internal static class FollowActions
         };
         db.Add(made);
         await db.Commit(new AuditRecord("follow.ask", "follow", made.Id, "有人申请用邮件关注"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
-    private static async Task<Results<Ok<Seen>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
+    private static async Task<Outcome<Seen>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
-        return await Find(scope, code, ct) is { } follow ? TypedResults.Ok(new Seen(follow.Name, follow.ConfirmedAt is not null)) : Unknown();
+        return await Find(scope, code, ct) is { } follow ? new Seen(follow.Name, follow.ConfirmedAt is not null) : Unknown();
     }
 
-    private static async Task<Results<Ok<Seen>, ProblemHttpResult>> Confirm(string code, IServiceScopeFactory scopes, CancellationToken ct)
+    private static async Task<Outcome<Seen>> Confirm(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         if (await Find(scope, code, ct) is not { } follow)
@@ -100,10 +92,10 @@ internal static class FollowActions
             db.RemoveRange(same.Where(each => box.Open(each.SealedAddress) == address));
             await db.Commit(new AuditRecord("follow.confirm", "follow", follow.Id, "确认用邮件关注"), ct);
         }
-        return TypedResults.Ok(new Seen(follow.Name, true));
+        return new Seen(follow.Name, true);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> End(string code, IServiceScopeFactory scopes, CancellationToken ct)
+    private static async Task<Refusal?> End(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         // Who ends it twice has ended it.
@@ -113,12 +105,12 @@ internal static class FollowActions
             db.Remove(follow);
             await db.Commit(new AuditRecord("follow.end", "follow", follow.Id, "取消用邮件关注"), ct);
         }
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Task<Follow?> Find(AsyncServiceScope scope, string code, CancellationToken ct) =>
         scope.ServiceProvider.GetRequiredService<InsightDb>().Follows.SingleOrDefaultAsync(f => f.Code == code, ct);
 
-    private static ProblemHttpResult Unknown() =>
-        Refusal.Of("follow-unknown", "这个链接已经失效：关注已经取消，或者24小时内没有确认。可以重新申请。").ToProblem(404);
+    private static Refusal Unknown() =>
+        Refusal.Of("follow-unknown", "这个链接已经失效：关注已经取消，或者24小时内没有确认。可以重新申请。").WithStatus(404);
 }

@@ -34,10 +34,10 @@ internal static class ReadIndicators
         indicators.MapGet("/export", Export).Requires(Permission.ReadReports);
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle([AsParameters] Scope scope, CountIndicators count, CancellationToken ct) =>
-        (await count.All(scope, ct)).ToAnswer();
+    private static async Task<Outcome<View>> Handle([AsParameters] Scope scope, CountIndicators count, CancellationToken ct) =>
+        await count.All(scope, ct);
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
+    private static async Task<Outcome<FileStreamHttpResult>> Export(
         [AsParameters] Scope scope,
         [AsParameters] SheetRequest sheet,
         CountIndicators count,
@@ -52,5 +52,5 @@ internal static class ReadIndicators
                 new AuditRecord("dataset.export", "list", "indicators", $"导出{view.Year}年规划指标"),
                 ct
             )
-            : why.ToProblem();
+            : why;
 }

@@ -23,7 +23,7 @@ internal static class DraftLetter
                 : Refusal.Of("letter-not-shown", "联合惩戒只能依据正在公示的处罚决定。")
         );
 
-    public static async Task<Results<Ok<Drafted>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Drafted>> Handle(
         string id,
         Request request,
         InsightDb db,
@@ -32,11 +32,11 @@ internal static class DraftLetter
     )
     {
         if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if ((Unfounded(publication) ?? FormFields.Validate(request)) is { } why)
-            return why.ToProblem();
+            return why;
         if (request.ReplyBy <= db.Today || request.ReplyBy > publication.ShownUntil)
-            return Refusal.OfField("reply-day", "replyBy", "回复期限应在今天之后、公示期满之前。").ToProblem();
+            return Refusal.OfField("reply-day", "replyBy", "回复期限应在今天之后、公示期满之前。");
         var letter = new JointLetter
         {
             Id = NewId.Make(),
@@ -52,6 +52,6 @@ internal static class DraftLetter
             DraftedAt = db.Now,
         };
         await workflow.Commit(letter, workflow.BeginCreate(letter, "draft", "起草", ct));
-        return TypedResults.Ok(new Drafted(letter.Id));
+        return new Drafted(letter.Id);
     }
 }

@@ -61,7 +61,7 @@ internal static class ModelResults
         IReadOnlyList<Grouping> Groupings
     );
 
-    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Answer>> Handle(
         [AsParameters] AskedExtent asked,
         InsightDb db,
         IDivisions divisions,
@@ -75,7 +75,7 @@ internal static class ModelResults
             || !(await counter.Table("inspections", extent.Question("find-rate", where: Routine), ct)).Try(out var routine, out why)
             || !(await counter.Table("inspections", extent.Question("find-rate", where: "trigger:list_ranked"), ct)).Try(out var ranked, out why)
         )
-            return why.ToProblem();
+            return why;
         var (rule, groupings) = (clues.Rule, new List<Grouping>());
         var bar = Math.Max(rule.WorthPercent, routine.Total[0].Value ?? 0);
         Line? whole = null;
@@ -85,7 +85,7 @@ internal static class ModelResults
                 !(await counter.Select("model-hits", extent.Question("count,aside", key), ct)).Try(out var hits, out why)
                 || !(await counter.Select("model-clues", extent.Question("count,pending,filed,precision,yield", key), ct)).Try(out var raised, out why)
             )
-                return why.ToProblem();
+                return why;
             var (ofHits, ofClues) = (ByKey(hits), ByKey(raised));
             var lines =
                 from member in ofClues.Values.Concat(ofHits.Values).Select(part => part.Members[0]).DistinctBy(member => member.Key)
@@ -97,7 +97,7 @@ internal static class ModelResults
             whole ??= LineOf(new("", "全部"), hits.Cells(new([], [.. hits.Rows])), raised.Cells(new([], [.. raised.Rows])));
         }
         Way[] ways = [new("模型线索", whole!.Precision), new("按排序安排的检查", Banded(ranked.Total[0])), new("日常检查和随机抽查", Banded(routine.Total[0]))];
-        return TypedResults.Ok(new Answer(extent, rule.BandPercent, rule.WorthPercent, bar, whole, ways, groupings));
+        return new Answer(extent, rule.BandPercent, rule.WorthPercent, bar, whole, ways, groupings);
 
         Rate Banded(CountedCell cell) => new(cell, cell.Rows == 0 ? null : rule.Banded((double)(cell.Part / cell.Whole), cell.Rows));
 

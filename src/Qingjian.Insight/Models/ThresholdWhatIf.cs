@@ -40,7 +40,7 @@ internal static class ThresholdWhatIf
     );
 
     /// <summary>The thresholds are asked as <c>P31.evidence:20,P31.rise_evidence:30</c>.</summary>
-    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Answer>> Handle(
         string code,
         string? thresholds,
         [AsParameters] AskedExtent asked,
@@ -53,9 +53,9 @@ internal static class ThresholdWhatIf
     )
     {
         if (book.PatternVersions[^1].Find(code) is not { } check || models.Of(check).Count == 0)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!asked.Settle(db, divisions).Try(out var extent, out var why))
-            return why.ToProblem();
+            return why;
         var behind = (
             from clue in await clues.Of(new(Division: extent.Division, From: extent.From), ct)
             from hit in clue.Hits
@@ -65,12 +65,11 @@ internal static class ThresholdWhatIf
         ).ToLookup(each => each.HitId, each => each.Clue);
         var answered = behind.Where(same => same.First().Found is not null).Select(same => same.Key).ToHashSet();
         if (!(await models.Try(code, WhatIf.NumbersOf(thresholds), extent.Division, extent.From, extent.To, answered, ct)).Try(out var trial, out why))
-            return why.ToProblem();
+            return why;
 
         var (past, sampled) = (trial.Past.ToLookup(hit => hit.Fate), trial.Sampled.ToLookup(hit => hit.Fate));
         var rows = past[ClueFate.Lost].Concat(sampled[ClueFate.Added].Take(MaxListed)).Concat(past[ClueFate.Kept]);
-        return TypedResults.Ok(
-            new Answer(
+        return new Answer(
                 trial.Findings,
                 Known(ClueFate.Kept),
                 Known(ClueFate.Lost),
@@ -79,8 +78,7 @@ internal static class ThresholdWhatIf
                 sampled[ClueFate.Added].Count(),
                 sampled[ClueFate.Lost].Count(),
                 [.. rows.Select(hit => RowOf(hit, ClueOf(hit)))]
-            )
-        );
+            );
 
         ModelClue? ClueOf(TriedHit hit) => hit.FindingId is { } id ? behind[id].FirstOrDefault() : null;
 

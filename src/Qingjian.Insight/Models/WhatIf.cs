@@ -58,7 +58,7 @@ internal static class WhatIf
 
     private sealed record Replayed(SourceOutlet Outlet, ReplayedClue Clue, ModelClue? Raised);
 
-    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Answer>> Handle(
         [AsParameters] AskedExtent asked,
         [AsParameters] Settings settings,
         InsightDb db,
@@ -76,7 +76,7 @@ internal static class WhatIf
             || !present.Tuned(settings.ClueFrom, NumbersOf(settings.Weights)).Try(out var rule, out why)
             || !(await hits.Past(extent.Division, extent.From, extent.To, rule, ct)).Try(out var past, out why)
         )
-            return why.ToProblem();
+            return why;
         // A clue is registered a moment after it is told, which may be the next day.
         var raised = (await clues.Of(new(Division: extent.Division, From: extent.From), ct)).ToLookup(clue => (clue.OutletId, clue.ToldAt));
         var weighed = Weighed(rule);
@@ -91,8 +91,7 @@ internal static class WhatIf
             .ThenByDescending(each => each.Clue.At)
             .Take(MaxListed)
             .Select(each => RowOf(each, rule));
-        return TypedResults.Ok(
-            new Answer(
+        return new Answer(
                 extent,
                 present.Rule.InForceFrom,
                 present.ClueFrom,
@@ -100,8 +99,7 @@ internal static class WhatIf
                 PointOf(rule.ClueFrom, chosen),
                 [.. curve],
                 [.. rows]
-            )
-        );
+            );
 
         Func<decimal, List<Replayed>> Weighed(PatternRule by)
         {

@@ -16,7 +16,7 @@ internal static class ListPortraits
     /// <param name="Total">How many there are, shown or not.</param>
     internal sealed record Gallery(Extent Extent, int Total, IReadOnlyList<Card> Cards);
 
-    public static async Task<Results<Ok<Gallery>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Gallery>> Handle(
         string kind,
         [AsParameters] AskedExtent asked,
         InsightDb db,
@@ -27,9 +27,9 @@ internal static class ListPortraits
     )
     {
         if (PortraitKind.Find(kind) is not { } of)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!asked.Settle(db, divisions).Try(out var extent, out var why) || !(await gather.Of(of, extent, ct)).Try(out var shown, out why))
-            return why.ToProblem();
+            return why;
         var (keys, cards) = (shown.Select(sitter => sitter.Key).ToHashSet(), new List<(Card Card, decimal Members)>());
         foreach (var division in shown.Select(sitter => sitter.Area).Distinct())
         {
@@ -38,7 +38,7 @@ internal static class ListPortraits
                 !(await area.Gather.Of(of, area.Extent, ct)).Try(out var sitters, out why)
                 || !(await area.Measure.Of(of, area.Extent, ct)).Try(out var traits, out why)
             )
-                return why.ToProblem();
+                return why;
             cards.AddRange(
                 from peers in sitters.GroupBy(sitter => sitter.Peers)
                 let field = new PeerField([.. peers], traits)
@@ -52,7 +52,7 @@ internal static class ListPortraits
             from each in cards
             orderby each.Card.Tags.Count(tag => tag.Tone is Tone.Bad) descending, each.Members descending, each.Card.Name
             select each.Card;
-        return TypedResults.Ok(new Gallery(extent, shown.Count, [.. ordered.Take(Max)]));
+        return new Gallery(extent, shown.Count, [.. ordered.Take(Max)]);
     }
 
     public static Card CardOf(Sitter sitter, PeerField field, PortraitWords words) =>

@@ -52,7 +52,7 @@ internal static class ReadPortrait
         IReadOnlyList<Parted> Makeups
     );
 
-    public static async Task<Results<Ok<Portrait>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Portrait>> Handle(
         string kind,
         string key,
         [AsParameters] AskedExtent asked,
@@ -64,26 +64,26 @@ internal static class ReadPortrait
     )
     {
         if (PortraitKind.Find(kind) is not { } of)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!asked.Settle(db, divisions).Try(out var own, out var why) || !(await gather.Of(of, own, ct)).Try(out var shown, out why))
-            return why.ToProblem();
+            return why;
         if (of == PortraitKind.Agency && own.To < await db.FirstDay(ct))
-            return Refusal.OfField("portrait-early", "from", "启用本系统以前的在岗人数不详，不能为机构画像。请改选启用以后的时间。").ToProblem();
+            return Refusal.OfField("portrait-early", "from", "启用本系统以前的在岗人数不详，不能为机构画像。请改选启用以后的时间。");
         if (shown.Find(each => each.Key == key) is not { } found)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var extent = own with { Division = found.Area };
         await using var area = new PeerArea(scopes, extent);
         if (!(await area.Gather.Of(of, extent, ct)).Try(out var sitters, out why))
-            return why.ToProblem();
+            return why;
         if (sitters.Find(each => each.Key == key) is not { } sitter)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var earlier = extent.Before();
         if (
             !(await area.Measure.Of(of, extent, ct)).Try(out var traits, out why)
             || !(await area.Measure.Of(of, earlier, ct)).Try(out var past, out why)
             || !(of == PortraitKind.Agency ? await area.Gather.Of(of, earlier, ct) : sitters).Try(out var then, out why)
         )
-            return why.ToProblem();
+            return why;
 
         var field = new PeerField(sitters.FindAll(each => each.Peers == sitter.Peers), traits);
         var (words, was) = (new PortraitWords(of, traits, field), then.Find(each => each.Key == key));
@@ -114,12 +114,11 @@ internal static class ReadPortrait
         {
             var question = extent.Question(makeup.Of.Measure, makeup.Dimension).Narrowed(of.DimensionOf(makeup.Of), key);
             if (!(await area.Counter.Table(makeup.Of.Dataset, question, ct)).Try(out var table, out why))
-                return why.ToProblem();
+                return why;
             var parts = table.Groups.Where(group => group.Cells[0].Rows > 0).Take(MaxParts).Select(group => new Part(group.Members[0].Name, group.Cells[0]));
             makeups.Add(new(makeup.Title, table.Measures[0].Unit, [.. parts]));
         }
-        return TypedResults.Ok(
-            new Portrait(
+        return new Portrait(
                 ListPortraits.CardOf(sitter, field, words),
                 extent,
                 earlier,
@@ -131,7 +130,6 @@ internal static class ReadPortrait
                 [.. sides.Select((side, at) => side.Known is null ? words.Change(sitter, at, side.Before, side.CellBefore) : null).OfType<PortraitSentence>()],
                 [.. nearest],
                 makeups
-            )
-        );
+            );
     }
 }

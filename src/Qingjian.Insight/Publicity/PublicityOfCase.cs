@@ -32,10 +32,10 @@ internal static class PublicityOfCase
     /// <param name="Unserved">Papers that can be served by a notice.</param>
     internal sealed record View(IReadOnlyList<Line> Lines, DateTimeOffset? Hearing, IReadOnlyList<UnservedPaper> Unserved);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Read(string id, InsightDb db, ICasePublicity cases, CancellationToken ct)
+    public static async Task<Outcome<View>> Read(string id, InsightDb db, ICasePublicity cases, CancellationToken ct)
     {
         if (await cases.Announceable(id, ct) is not { } file)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var notices = await db.Set<Announcement>().AsNoTracking().Where(a => a.CaseId == id).OrderBy(a => a.PostedAt).ToListAsync(ct);
         var lines = notices.ConvertAll(notice => LineOf(notice, null));
         foreach (var publication in await db.Publications.AsNoTracking().Where(p => p.CaseId == id).OrderBy(p => p.PreparedAt).ToListAsync(ct))
@@ -57,13 +57,11 @@ internal static class PublicityOfCase
             ];
             lines.AddRange(entities.Select(entity => LineOf(entity, of)));
         }
-        return TypedResults.Ok(
-            new View(
+        return new View(
                 lines,
                 file.Hearing is { } hearing && hearing.At > db.Now && !Runs(AnnouncementKind.Hearing, hearing.PaperId) ? hearing.At : null,
                 [.. file.Unserved.Where(paper => !Runs(AnnouncementKind.Service, paper.PaperId))]
-            )
-        );
+            );
 
         bool Runs(AnnouncementKind kind, string paperId) =>
             notices.Exists(a => a.Kind == kind && a.PaperId == paperId && a.State is AnnouncementState.Shown or AnnouncementState.Ran);

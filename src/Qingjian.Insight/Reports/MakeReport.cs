@@ -12,7 +12,7 @@ internal static class MakeReport
 
     public static void Map(RouteGroupBuilder reports) => reports.MapPost("/", Handle).Requires(Permission.WriteReports).WithSummary("生成监控报告");
 
-    private static async Task<Results<Ok<Changed>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Changed>> Handle(
         Request request,
         InsightDb db,
         DraftReport draft,
@@ -23,24 +23,23 @@ internal static class MakeReport
     {
         var division = string.IsNullOrEmpty(request.Division) ? db.Caller.DivisionCode : request.Division;
         if (divisions.Find(division) is null || !DivisionScope.Prefix(division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.OfField("area-outside", "division", "只能为本岗位管辖范围内的区划编制报告。").ToProblem();
+            return Refusal.OfField("area-outside", "division", "只能为本岗位管辖范围内的区划编制报告。");
         var (from, to) = ReportPeriod.Of(request.Kind, request.Day);
         if (from > db.Today)
-            return Refusal.OfField("period-ahead", "day", "这一期还没有开始，没有数据可报。").ToProblem();
+            return Refusal.OfField("period-ahead", "day", "这一期还没有开始，没有数据可报。");
         if (to >= db.Today)
             return Refusal
-                .OfField("period-running", "day", $"这一期尚未结束，请在{BeijingTime.InChinese(to.AddDays(1))}或以后编制，或改选已结束的一期。")
-                .ToProblem();
+                .OfField("period-running", "day", $"这一期尚未结束，请在{BeijingTime.InChinese(to.AddDays(1))}或以后编制，或改选已结束的一期。");
         var there = await db.Reports.FirstOrDefaultAsync(r => r.Kind == request.Kind && r.Division == division && r.FromDay == from, ct);
         if (there is { State: ReportState.Approved or ReportState.Sent } && there.IsPartial())
             return await workflow.Run<RedoReport, EmptyRequest>(there, new(there.Version), ct) is { } why
-                ? why.ToProblem()
-                : TypedResults.Ok(new Changed(there.Id, there.Version));
+                ? why
+                : new Changed(there.Id, there.Version);
         if (there is not null)
-            return Refusal.OfField("report-exists", "day", $"这一期已有{there.Number}（{there.State.InChinese()}），请打开它修改或者重新统计。").ToProblem();
+            return Refusal.OfField("report-exists", "day", $"这一期已有{there.Number}（{there.State.InChinese()}），请打开它修改或者重新统计。");
         var report = await draft.Of(request.Kind, division, from, ct);
         db.Reports.Add(report);
         await workflow.Commit(report, workflow.BeginCreate(report, "make", "编制草稿", ct));
-        return TypedResults.Ok(new Changed(report.Id, report.Version));
+        return new Changed(report.Id, report.Version);
     }
 }

@@ -68,25 +68,16 @@ internal static class ReadReports
         reports.MapGet("/{id}/docx", Docx).Requires(Permission.ReadReports).WithSummary("下载监控报告（Word）");
     }
 
-    private static async Task<Results<Ok<ReportView>, ProblemHttpResult>> Read(
-        string id,
-        InsightDb db,
-        ISupervisionFigures figures,
-        Workflow<Report> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<ReportView>> Read([ById<InsightDb>] Report r, InsightDb db, ISupervisionFigures figures, Workflow<Report> workflow, CancellationToken ct)
     {
-        if (await db.Reports.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, ct) is not { } r)
-            return Problems.NotFound();
         var steps = await db
             .Steps.AsNoTracking()
-            .Where(step => step.ObjectId == id)
+            .Where(step => step.ObjectId == r.Id)
             .OrderBy(step => step.Position)
             .Select(step => new StepView(step.At, step.PersonName, step.Post, step.Title, step.Reason))
             .ToListAsync(ct);
         var next = await workflow.NextActions(r, ct);
-        return TypedResults.Ok(
-            new ReportView(
+        return new ReportView(
                 Show(r),
                 r.Version,
                 r.Agency,
@@ -97,17 +88,14 @@ internal static class ReadReports
                 r.DocxSha256,
                 [.. next.Where(each => each.Blocked is null).Select(each => each.Act)],
                 next
-            )
-        );
+            );
     }
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, InsightDb db, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> Docx([ById<InsightDb>] Report report, InsightDb db, CancellationToken ct)
     {
-        if (await db.Reports.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, ct) is not { } report)
-            return Problems.NotFound();
-        var kept = await db.ReportFiles.AsNoTracking().FirstOrDefaultAsync(f => f.ReportId == id, ct);
+        var kept = await db.ReportFiles.AsNoTracking().FirstOrDefaultAsync(f => f.ReportId == report.Id, ct);
         if (kept is not null && Convert.ToHexStringLower(SHA256.HashData(kept.Docx)) != report.DocxSha256)
-            throw new InvalidDataException($"The archived bytes of report {id} do not have the digest that was logged.");
+            throw new InvalidDataException($"The archived bytes of report {report.Id} do not have the digest that was logged.");
         return TypedResults.File(
             kept?.Docx ?? ReportPaper.Write(report, db.Now, draft: true),
             "application/vnd.openxmlformats-officedocument.wordprocessingml.document",

@@ -25,11 +25,11 @@ internal static class ReportSettings
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<ReportOptions> options, IDivisions divisions, CancellationToken ct) =>
         TypedResults.Ok(new View(await settingsStore.StateOf(Group, ct), [.. options.Value.Divisions.Select(code => new Area(code, divisions.NameOf(code)))]));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsStore settingsStore, IDivisions divisions, CancellationToken ct)
+    private static async Task<Refusal?> Set(Choice choice, SettingsStore settingsStore, IDivisions divisions, CancellationToken ct)
     {
         var codes = choice.Divisions.Distinct().Order(StringComparer.Ordinal).ToList();
         if (codes.Count > MaxAreas || codes.Exists(code => code is null || divisions.Find(code) is null))
-            return Refusal.OfField("report-areas", "divisions", $"请从列表中选择区域，最多 {MaxAreas} 个。").ToProblem();
+            return Refusal.OfField("report-areas", "divisions", $"请从列表中选择区域，最多 {MaxAreas} 个。");
         var change = new SettingChange(choice.Version, codes.Count == 0 ? "不自动起草" : string.Join("、", codes.Select(divisions.NameOf)));
         foreach (var (at, code) in codes.Index())
             change.Values[$"Reports:Divisions:{at}"] = code;

@@ -30,7 +30,7 @@ internal sealed class ExceedingMonths(IServiceScopeFactory scopes, TimeProvider 
     public static void Map(RouteGroupBuilder months) =>
         months.MapGet("/", (string? month, ExceedingMonths all, CancellationToken ct) => all.Read(month, ct)).Open().WithSummary("每月超标的企业");
 
-    private async Task<Results<Ok<Month>, ProblemHttpResult>> Read(string? asked, CancellationToken ct)
+    private async Task<Outcome<Month>> Read(string? asked, CancellationToken ct)
     {
         var now = clock.GetUtcNow();
         var yesterday = BeijingTime.DayOf(now).AddDays(-1);
@@ -38,9 +38,9 @@ internal sealed class ExceedingMonths(IServiceScopeFactory scopes, TimeProvider 
         var months = Enumerable.Range(0, Offered).Select(ago => $"{latest.AddMonths(-ago):yyyy-MM}").ToList();
         var key = string.IsNullOrEmpty(asked) ? months[0] : asked;
         if (months.IndexOf(key) is not (>= 0 and var back))
-            return Refusal.OfField("exceeding-month", "month", $"只公开最近{Offered}个月的名单，请改选月份。").ToProblem();
+            return Refusal.OfField("exceeding-month", "month", $"只公开最近{Offered}个月的名单，请改选月份。");
         var until = back == 0 ? yesterday : latest.AddMonths(1 - back).AddDays(-1);
-        return TypedResults.Ok(await kept.Of(key, async () => new(key, until, now, months, await Rows(latest.AddMonths(-back), until, ct)), ct));
+        return await kept.Of(key, async () => new(key, until, now, months, await Rows(latest.AddMonths(-back), until, ct)), ct);
     }
 
     private async Task<IReadOnlyList<Row>> Rows(DateOnly first, DateOnly until, CancellationToken ct)

@@ -86,13 +86,13 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
         return [.. from place in all.Places let metres = place.Value.MetresTo(new(lon, lat)) where metres <= 3000 orderby metres select all.ById[place.Key]];
     }
 
-    private async Task<Results<Ok<PublicSource>, ProblemHttpResult>> Read(string id, CancellationToken ct) =>
-        await Find(id, ct) is { } page ? TypedResults.Ok(page) : Problems.NotFound();
+    private async Task<Outcome<PublicSource>> Read(string id, CancellationToken ct) =>
+        await Find(id, ct) is { } page ? page : Refusal.NotFound;
 
-    private async Task<Results<ContentHttpResult, ProblemHttpResult>> Feed(string id, HttpContext http, CancellationToken ct) =>
+    private async Task<Outcome<ContentHttpResult>> Feed(string id, HttpContext http, CancellationToken ct) =>
         await Find(id, ct) is { } page
             ? TypedResults.Content(EventFeed.Write(page, $"{http.Request.Scheme}://{http.Request.Host}"), "application/atom+xml; charset=utf-8")
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
     /// <summary>One public enterprise, or null. Any other id costs nothing.</summary>
     public async Task<PublicSource?> Find(string id, CancellationToken ct) =>

@@ -44,22 +44,15 @@ internal static class RaiseDoubt
 
     public static void SetDue(FigureDoubt doubt, Rulebook book) => doubt.DueAt = book.Calendar.DueAfter(doubt.RaisedAt, AnswerDays);
 
-    private static async Task<Results<Ok<Raised>, ProblemHttpResult>> Raise(
-        Request request,
-        PublicSources sources,
-        IServiceScopeFactory scopes,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Raised>> Raise([Validated] Request request, PublicSources sources, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (await sources.Find(request.EnterpriseId, ct) is not { } page)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         await using var scope = scopes.AsSystem();
         var input = scope.ServiceProvider;
         var db = input.GetRequiredService<InsightDb>();
         if (await db.Doubts.CountAsync(d => d.EnterpriseId == page.Id && d.State == DoubtState.Raised, ct) >= MaxOpen)
-            return Refusal.Of("doubt-many", $"对这家企业的数据已有{MaxOpen}条质疑正在处理，请过几天再来看答复。").ToProblem();
+            return Refusal.Of("doubt-many", $"对这家企业的数据已有{MaxOpen}条质疑正在处理，请过几天再来看答复。");
         var source = (await input.GetRequiredService<ISources>().Enterprise(page.Id, ct))!;
         var doubt = new FigureDoubt
         {
@@ -76,7 +69,7 @@ internal static class RaiseDoubt
         SetDue(doubt, input.GetRequiredService<Rulebook>());
         var workflow = input.GetRequiredService<Workflow<FigureDoubt>>();
         await workflow.Commit(doubt, workflow.BeginCreate(doubt, "raise", $"公众质疑“{doubt.Figure}”", ct));
-        return TypedResults.Ok(new Raised(doubt.Code, doubt.DueAt));
+        return new Raised(doubt.Code, doubt.DueAt);
     }
 
     // The page names a figure by its outlet, its day or its factor.
@@ -94,12 +87,12 @@ internal static class RaiseDoubt
         static string Limit(PublicValue value) => value.Limit is { } limit ? $"（限值 {limit:0.####}）" : "";
     }
 
-    private static async Task<Results<Ok<Seen>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
+    private static async Task<Outcome<Seen>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var typed = CodeText.Normalise(code, out _);
         return await scope.ServiceProvider.GetRequiredService<InsightDb>().Doubts.AsNoTracking().SingleOrDefaultAsync(d => d.Code == typed, ct) is { } d
-            ? TypedResults.Ok(new Seen(d.EnterpriseName, d.Figure, d.Text, d.RaisedAt, d.DueAt, d.State, d.Answer, d.AnsweredAt, d.AnsweredBy))
-            : Problems.NotFound();
+            ? new Seen(d.EnterpriseName, d.Figure, d.Text, d.RaisedAt, d.DueAt, d.State, d.Answer, d.AnsweredAt, d.AnsweredBy)
+            : Refusal.NotFound;
     }
 }

@@ -7,7 +7,7 @@ internal static class PromoteCase
 
     internal sealed record Promoted(string Id);
 
-    public static async Task<Results<Ok<Promoted>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Promoted>> Handle(
         string id,
         Request request,
         InsightDb db,
@@ -17,13 +17,13 @@ internal static class PromoteCase
     )
     {
         if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } publication)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!(await source.Of(id, ct)).Try(out var text, out var why))
-            return why.ToProblem();
+            return why;
         if (await db.Set<TypicalCase>().AnyAsync(t => t.PublicationId == id, ct))
-            return Refusal.Of("typical-exists", "这份决定已经编为典型案例，请在典型案例中修改。").ToProblem();
+            return Refusal.Of("typical-exists", "这份决定已经编为典型案例，请在典型案例中修改。");
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var typical = new TypicalCase
         {
             Id = NewId.Make(),
@@ -41,6 +41,6 @@ internal static class PromoteCase
         var handling = $"{(text.Basis.Length > 0 ? $"该行为{text.Basis}，" : "")}{text.Agency}决定：{text.Result}。";
         typical.Word(EditTypical.Fields(text.Title, facts, handling, ""), text, db.Caller.PersonId);
         await workflow.Commit(typical, workflow.BeginCreate(typical, "promote", "编为典型案例", ct).WithReason(request.Reason));
-        return TypedResults.Ok(new Promoted(typical.Id));
+        return new Promoted(typical.Id);
     }
 }

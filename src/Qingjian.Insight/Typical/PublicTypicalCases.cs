@@ -38,13 +38,11 @@ internal static class PublicTypicalCases
                 .ToPage(query, Order, t => new Row(t.Id, t.Title, t.Cause, t.Lesson, t.Agency, t.PublishedAt), ct)
         );
 
-    private static async Task<Results<Ok<Shown>, ProblemHttpResult>> Read(string id, InsightDb db, CancellationToken ct) =>
+    private static async Task<Outcome<Shown>> Read(string id, InsightDb db, CancellationToken ct) =>
         await db.Set<PublicTypicalCase>().AsNoTracking().SingleOrDefaultAsync(t => t.Id == id, ct) is { } t
-            ? TypedResults.Ok(
-                new Shown(
+            ? new Shown(
                     t.WithdrawnReason is null ? new(t.Title, t.Cause, t.Facts, t.Handling, t.Lesson, t.Agency, t.PublishedAt, t.Sha256) : null,
                     t.WithdrawnReason
                 )
-            )
-            : Problems.NotFound();
+            : Refusal.NotFound;
 }

@@ -48,14 +48,12 @@ internal static class ReadYearly
 
     private static readonly Orders<YearlyReport> Order = new("-year") { ["year"] = one => one.Year };
 
-    public static async Task<Results<Ok<List<Sheet>>, ProblemHttpResult>> Sheets(string id, InsightDb db, CountYear count, CancellationToken ct)
+    public static async Task<Outcome<List<Sheet>>> Sheets([ById<InsightDb>] YearlyReport report, CountYear count, CancellationToken ct)
     {
-        if (await db.Set<YearlyReport>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } report)
-            return Problems.NotFound();
         var now = ((await count.Tables(report, ct)).Try(out var tables, out _) ? tables : [])
             .SelectMany(table => table.Figures)
             .ToDictionary(figure => figure.Key, figure => figure.Counted);
-        return TypedResults.Ok(report.Tables.Select(table => new Sheet(table.Title, table.Note, [.. table.Figures.Select(CellOf)])).ToList());
+        return report.Tables.Select(table => new Sheet(table.Title, table.Note, [.. table.Figures.Select(CellOf)])).ToList();
 
         Cell CellOf(YearFigure figure) =>
             new(
@@ -66,19 +64,17 @@ internal static class ReadYearly
             );
     }
 
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Paper(string id, InsightDb db, AuditTrail auditTrail, CancellationToken ct)
+    public static async Task<Outcome<FileContentHttpResult>> Paper([ById<InsightDb>] YearlyReport report, InsightDb db, AuditTrail auditTrail, CancellationToken ct)
     {
-        if (await db.Set<YearlyReport>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } report)
-            return Problems.NotFound();
-        await auditTrail.Record(new AuditRecord("yearly-report.export", YearlyReport.Type, id, $"下载{report.Title()}"), ct);
+        await auditTrail.Record(new AuditRecord("yearly-report.export", YearlyReport.Type, report.Id, $"下载{report.Title()}"), ct);
         return await YearlyPaper.File(report, db, ct);
     }
 
     public static async Task<Ok<Page<Shown>>> Public([AsParameters] ListQuery query, InsightDb db, CancellationToken ct) =>
         TypedResults.Ok(await Published(db).WhereContains(query, one => one.Agency).InDivision(query.Division).ToPage(query, Order, one => ShownOf(one), ct));
 
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> PublicPaper(string id, InsightDb db, CancellationToken ct) =>
-        await Published(db).SingleOrDefaultAsync(one => one.Id == id, ct) is { } report ? await YearlyPaper.File(report, db, ct) : Problems.NotFound();
+    public static async Task<Outcome<FileContentHttpResult>> PublicPaper(string id, InsightDb db, CancellationToken ct) =>
+        await Published(db).SingleOrDefaultAsync(one => one.Id == id, ct) is { } report ? await YearlyPaper.File(report, db, ct) : Refusal.NotFound;
 
     private static IQueryable<YearlyReport> Published(InsightDb db) =>
         db.Set<YearlyReport>().IgnoreQueryFilters().AsNoTracking().Where(one => one.State == YearlyState.Published);

@@ -29,26 +29,15 @@ internal static class MakeYearly
 
     internal sealed record Made(string Id);
 
-    public static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(
-        Request request,
-        InsightDb db,
-        IAgencies agencies,
-        AreaOffices offices,
-        YearlyLaw law,
-        CountYear count,
-        Workflow<YearlyReport> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Made>> Handle([Validated] Request request, InsightDb db, IAgencies agencies, AreaOffices offices, YearlyLaw law, CountYear count, Workflow<YearlyReport> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var division = db.Caller.DivisionCode;
         if (request.Year > db.Today.Year)
-            return Refusal.OfField("yearly-early", "year", "这一年还没有开始，请核对年度。").ToProblem();
+            return Refusal.OfField("yearly-early", "year", "这一年还没有开始，请核对年度。");
         if (await db.Set<YearlyReport>().AnyAsync(one => one.Division == division && one.Year == request.Year, ct))
-            return Refusal.OfField("yearly-twice", "year", "这一年的年报已经编制，请在列表里打开它。").ToProblem();
+            return Refusal.OfField("yearly-twice", "year", "这一年的年报已经编制，请在列表里打开它。");
         if (await agencies.For(division, ct) is null)
-            return Refusal.Of("yearly-no-agency", "还没有登记本机关，请管理员先在开通向导里登记。").ToProblem();
+            return Refusal.Of("yearly-no-agency", "还没有登记本机关，请管理员先在开通向导里登记。");
         var report = new YearlyReport
         {
             Id = NewId.Make(),
@@ -58,9 +47,9 @@ internal static class MakeYearly
             DueOn = law.DueOn(request.Year),
         };
         if (await count.Into(report, ct) is { } why)
-            return why.ToProblem();
+            return why;
         await workflow.Commit(report, workflow.BeginCreate(report, "make", "编制草稿", ct));
-        return TypedResults.Ok(new Made(report.Id));
+        return new Made(report.Id);
     }
 }
 

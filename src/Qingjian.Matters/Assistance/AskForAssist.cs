@@ -16,30 +16,22 @@ internal static class AskForAssist
 
     public static void Map(RouteGroupBuilder requests) => requests.MapPost("/", Handle).Requires(Permission.HandleTasks).WithSummary("请求协助调查");
 
-    private static async Task<Results<Ok<Sent>, ProblemHttpResult>> Handle(
-        Request request,
-        MattersDb db,
-        IOfficers officers,
-        Workflow<AssistRequest> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Sent>> Handle([Validated] Request request, MattersDb db, IOfficers officers, Workflow<AssistRequest> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request, db.Today) is { } fault)
-            return fault.ToProblem();
         if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == request.ClueId, ct) is not { } clue)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var today = db.Today;
         var (agencies, name) = (await officers.Agencies(ct), UserInput.NameKey(request.Helper));
         var helper = agencies.FirstOrDefault(each => UserInput.NameKey(each.Name) == name || UserInput.NameKey(each.ShortName) == name);
         if (helper?.Division == db.Caller.DivisionCode)
-            return Refusal.OfField("assist-self", "helper", "这是您自己的单位，请直接调查，或者填写其他单位。").ToProblem();
+            return Refusal.OfField("assist-self", "helper", "这是您自己的单位，请直接调查，或者填写其他单位。");
         // Half a name would be taken for a bureau outside, and nobody would hear of the request.
         if (
             helper is null
             && agencies.FirstOrDefault(each => UserInput.NameKey(each.Name).Contains(name.Replace("县", "", StringComparison.Ordinal), StringComparison.Ordinal))
                 is { } near
         )
-            return Refusal.OfField("assist-unclear", "helper", $"是“{near.ShortName}”吗？请写它的名称；是其他单位的，请写全称。").ToProblem();
+            return Refusal.OfField("assist-unclear", "helper", $"是“{near.ShortName}”吗？请写它的名称；是其他单位的，请写全称。");
 
         var own = agencies.FirstOrDefault(each => each.Division == db.Caller.DivisionCode);
         var assist = new AssistRequest
@@ -81,9 +73,9 @@ internal static class AskForAssist
             ) is
             { } why
         )
-            return why.ToProblem();
+            return why;
         db.Note(new AuditRecord("clue.assist", "clue", clue.Id, $"请{assist.Helper}协助调查：{assist.Number}"), path: $"/assist-requests/{assist.Id}");
         await workflow.Commit(assist, work);
-        return TypedResults.Ok(new Sent(assist.Id, assist.Number));
+        return new Sent(assist.Id, assist.Number);
     }
 }

@@ -77,7 +77,7 @@ internal static class AssistanceModule
 
     private static void Map(ModelBuilder model) => model.Entity<AssistRequest>().Property(request => request.Custodies).AsJson();
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Open(
+    private static async Task<Outcome<FileStreamHttpResult>> Open(
         string id,
         string file,
         MattersDb db,
@@ -88,5 +88,5 @@ internal static class AssistanceModule
         await db.Set<AssistRequest>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } request
         && request.Custodies.SelectMany(each => each.Exhibits).Any(each => each.FileId == file)
             ? await files.ShowNamed(file, http, ct)
-            : Problems.NotFound();
+            : Refusal.NotFound;
 }

@@ -10,7 +10,7 @@ internal static class AnswerCall
 
     public static void Map(RouteGroupBuilder calls) => calls.MapPost("/{callId}/answer", Handle).Requires(Permission.ReadCases).WithSummary("接听视频连线");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    private static async Task<Refusal?> Handle(
         string id,
         string callId,
         Request request,
@@ -20,19 +20,19 @@ internal static class AnswerCall
     )
     {
         var (task, call, problem) = await calls.Enter(id, callId, ct);
-        if ((problem ?? call.Over()?.ToProblem()) is { } refused)
+        if ((problem ?? call.Over()) is { } refused)
             return refused;
         if (task.NotOfCrew(db.Caller) is null || db.Caller.Is(call.PersonId))
-            return Refusal.Of("call-own", "连线由当班的值班人员、负责派发的人员或者局领导接听。").ToProblem();
+            return Refusal.Of("call-own", "连线由当班的值班人员、负责派发的人员或者局领导接听。");
         var fromOther = call.AnswererId is not null && !db.Caller.Is(call.AnswererId);
         if (fromOther && !request.TakeOver)
-            return Refusal.Of("call-answered", $"{call.AnswererName}已经接听。要改由您来的，请按“接替”。").ToProblem();
+            return Refusal.Of("call-answered", $"{call.AnswererName}已经接听。要改由您来的，请按“接替”。");
         var line = fromOther ? $"接替{call.AnswererName}接听视频连线" : $"接听{call.PersonName}的视频连线";
         var former = call.AnswererId;
         (call.AnswererId, call.AnswererName) = (db.Caller.PersonId, db.Caller.Name);
         await calls.Keep(task, "video-answer", line, ct);
         if (fromOther)
             await calls.Disconnect(call, former, ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -18,7 +18,7 @@ internal static class DescribeCallMark
     public static bool May(FieldTask task, CallMark mark, Caller caller) =>
         caller.Is(mark.PersonId) || task.NotOfCrew(caller) is null || Outing.Watches(task, caller);
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    private static async Task<Refusal?> Handle(
         string id,
         string markId,
         Request request,
@@ -33,14 +33,14 @@ internal static class DescribeCallMark
             await outing.Find(id, ct) is not { } task
             || await db.Set<CallMark>().FirstOrDefaultAsync(each => each.Id == markId && each.TaskId == id, ct) is not { } mark
         )
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!May(task, mark, db.Caller))
-            return Refusal.Of("call-of-others", "片段由标记人、承办人或者负责派发的人员说明。").ToProblem();
+            return Refusal.Of("call-of-others", "片段由标记人、承办人或者负责派发的人员说明。");
         var (note, why) = (request.Note.Trim(), request.WithdrawnFor?.Trim() is { Length: > 0 } given ? given : null);
         if (note.Length > Longest || why?.Length > Longest)
-            return Refusal.OfField("call-note", note.Length > Longest ? "note" : "withdrawnFor", $"请写在{Longest}字以内。").ToProblem();
+            return Refusal.OfField("call-note", note.Length > Longest ? "note" : "withdrawnFor", $"请写在{Longest}字以内。");
         if (mark.Version != request.Version)
-            return Problems.ChangedByOther();
+            return Refusal.ChangedByOther;
         var verb =
             why is not null ? "撤回"
             : mark.WithdrawnFor is not null ? "恢复"
@@ -48,6 +48,6 @@ internal static class DescribeCallMark
         (mark.Note, mark.WithdrawnFor) = (note, why);
         var line = FormattableString.Invariant($"{verb} {BeijingTime.ClockOf(mark.At):M月d日 HH:mm:ss} 的连线片段");
         await calls.Keep(task, workflow.BeginChange(task, "video-note", line, ct).WithReason(why ?? note));
-        return TypedResults.NoContent();
+        return null;
     }
 }

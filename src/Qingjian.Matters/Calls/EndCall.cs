@@ -5,13 +5,13 @@ internal static class EndCall
 {
     public static void Map(RouteGroupBuilder calls) => calls.MapPost("/{callId}/end", Handle).Requires(Permission.ReadCases).WithSummary("挂断视频连线");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, string callId, MattersDb db, VideoCalls calls, CancellationToken ct)
+    private static async Task<Refusal?> Handle(string id, string callId, MattersDb db, VideoCalls calls, CancellationToken ct)
     {
         var (task, call, problem) = await calls.Enter(id, callId, ct);
-        if ((problem ?? call.NotIn(db.Caller)?.ToProblem()) is { } refused)
+        if ((problem ?? call.NotIn(db.Caller)) is { } refused)
             return refused;
         if (call.EndedAt is null)
             await calls.End(task, call, $"{db.Caller.Name}挂断", ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

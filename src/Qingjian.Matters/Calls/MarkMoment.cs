@@ -10,15 +10,15 @@ internal static class MarkMoment
     public static void Map(RouteGroupBuilder calls) =>
         calls.MapPost("/{callId}/marks", Handle).Requires(Permission.ReadCases).WithSummary("标记视频连线的此刻，留存前后的录像");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, string callId, MattersDb db, VideoCalls calls, CancellationToken ct)
+    private static async Task<Outcome<Answer>> Handle(string id, string callId, MattersDb db, VideoCalls calls, CancellationToken ct)
     {
         var (task, call, problem) = await calls.Enter(id, callId, ct);
-        if ((problem ?? (call.NotIn(db.Caller) ?? call.Over())?.ToProblem()) is { } refused)
+        if ((problem ?? (call.NotIn(db.Caller) ?? call.Over())) is { } refused)
             return refused;
         // A second tap, or both sides at once.
         var since = db.Now - SameMoment;
         if (await db.Set<CallMark>().FirstOrDefaultAsync(each => each.TaskId == id && each.CallId == callId && each.At > since, ct) is { } same)
-            return TypedResults.Ok(new Answer(same.Id));
+            return new Answer(same.Id);
         var mark = new CallMark
         {
             Id = NewId.Make(),
@@ -30,6 +30,6 @@ internal static class MarkMoment
         };
         db.Add(mark);
         await calls.Keep(task, "video-mark", "标记视频连线的画面", ct);
-        return TypedResults.Ok(new Answer(mark.Id));
+        return new Answer(mark.Id);
     }
 }

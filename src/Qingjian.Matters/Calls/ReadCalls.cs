@@ -39,10 +39,10 @@ internal static class ReadCalls
 
     public static void Map(RouteGroupBuilder calls) => calls.MapGet("/", Handle).Requires(Permission.ReadCases).WithSummary("任务的视频连线和留存的片段");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, MattersDb db, Outing outing, CancellationToken ct)
+    private static async Task<Outcome<Answer>> Handle(string id, MattersDb db, Outing outing, CancellationToken ct)
     {
         if (await outing.Find(id, ct) is not { } task)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var calls = await db.Set<VideoCall>().AsNoTracking().Where(call => call.TaskId == id).OrderByDescending(call => call.StartedAt).ToListAsync(ct);
         var marks = await db.Set<CallMark>().AsNoTracking().Where(mark => mark.TaskId == id).OrderBy(mark => mark.At).ToListAsync(ct);
         var clips = (await db.Set<CallClip>().AsNoTracking().Where(clip => clip.TaskId == id).OrderBy(clip => clip.FromAt).ToListAsync(ct)).ToLookup(
@@ -64,8 +64,7 @@ internal static class ReadCalls
                 [.. clips[mark.Id]]
             )
         );
-        return TypedResults.Ok(
-            new Answer(
+        return new Answer(
                 calls.ConvertAll(call => new Row(
                     call.Id,
                     call.PersonName,
@@ -76,7 +75,6 @@ internal static class ReadCalls
                     call.Ending,
                     [.. shown[call.Id]]
                 ))
-            )
-        );
+            );
     }
 }

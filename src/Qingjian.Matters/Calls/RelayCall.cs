@@ -11,7 +11,7 @@ internal static class RelayCall
         calls.MapPost("/{callId}/receive", Receive).Requires(Permission.ReadCases).WithSummary("在视频连线中接收对方的画面或者声音");
     }
 
-    private static async Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Send(
+    private static async Task<Outcome<MediaAnswer>> Send(
         string id,
         string callId,
         MediaOffer offer,
@@ -22,13 +22,13 @@ internal static class RelayCall
     )
     {
         var (task, call, problem) = await calls.Enter(id, callId, ct);
-        if ((problem ?? (call.NotIn(db.Caller) ?? call.Over())?.ToProblem()) is { } refused)
+        if ((problem ?? (call.NotIn(db.Caller) ?? call.Over())) is { } refused)
             return refused;
         var path = db.Caller.Is(call.PersonId) ? VideoCall.FieldPath(call.Id) : VideoCall.DeskPath(call.Id);
         return await relay.Publish(path, offer, new AuditRecord("task.video-send", "task", id, $"{task.Number} 视频连线开始发送"), ct);
     }
 
-    private static async Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Receive(
+    private static async Task<Outcome<MediaAnswer>> Receive(
         string id,
         string callId,
         MediaOffer offer,
@@ -39,7 +39,7 @@ internal static class RelayCall
     )
     {
         var (task, call, problem) = await calls.Enter(id, callId, ct);
-        if ((problem ?? (call.NotIn(db.Caller) ?? call.Over())?.ToProblem()) is { } refused)
+        if ((problem ?? (call.NotIn(db.Caller) ?? call.Over())) is { } refused)
             return refused;
         var path = db.Caller.Is(call.PersonId) ? VideoCall.DeskPath(call.Id) : VideoCall.FieldPath(call.Id);
         return await relay.Watch(path, offer, new AuditRecord("task.video-receive", "task", id, $"{task.Number} 视频连线开始接收"), ct);

@@ -13,7 +13,7 @@ internal static class StartCall
 
     public static void Map(RouteGroupBuilder calls) => calls.MapPost("/", Handle).Requires(Permission.Inspect).WithSummary("执法人员发起视频连线");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Answer>> Handle(
         string id,
         Request request,
         MattersDb db,
@@ -29,9 +29,9 @@ internal static class StartCall
         if (problem is not null)
             return problem;
         if (!(await TaskTime.Of(db, task, law.Rules, ct)).Holds(db.Now))
-            return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，不在外出期间，不能视频连线。有事请打电话。").ToProblem();
+            return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，不在外出期间，不能视频连线。有事请打电话。");
         if (await media.Missing(ct) is { } missing)
-            return Refusal.Of("media-missing", missing).ToProblem();
+            return Refusal.Of("media-missing", missing);
         var me = db.Caller.PersonId;
         var call = await db.Set<VideoCall>().FirstOrDefaultAsync(each => each.TaskId == id && each.PersonId == me && each.EndedAt == null, ct);
         var line =
@@ -56,6 +56,6 @@ internal static class StartCall
                 ? (int)Math.Max(0, new Coordinates(east, north).MetresTo(new(fence.Longitude, fence.Latitude)) - fence.Metres)
                 : null;
         await calls.Keep(task, "video-call", line, ct);
-        return TypedResults.Ok(new Answer(call.Id));
+        return new Answer(call.Id);
     }
 }

@@ -7,11 +7,11 @@ namespace Qingjian.Matters.Calls;
 /// <summary>Finds a call for those who may reach its crew, and saves a change of it with a line in the history of its task.</summary>
 internal sealed class VideoCalls(MattersDb db, Outing outing, Workflow<FieldTask> workflow, MediaRelay relay, LiveSignals live)
 {
-    public async Task<(FieldTask Task, VideoCall Call, ProblemHttpResult? Problem)> Enter(string taskId, string callId, CancellationToken ct)
+    public async Task<(FieldTask Task, VideoCall Call, Refusal? Problem)> Enter(string taskId, string callId, CancellationToken ct)
     {
         var (task, problem) = await outing.Enter(taskId, "video-call", null, ct);
         var call = problem is null ? await db.Set<VideoCall>().FirstOrDefaultAsync(each => each.Id == callId && each.TaskId == taskId, ct) : null;
-        return (task, call!, call is null ? problem ?? Problems.NotFound() : null);
+        return (task, call!, call is null ? problem ?? Refusal.NotFound : null);
     }
 
     public Task Keep(FieldTask task, string name, string line, CancellationToken ct) => Keep(task, workflow.BeginChange(task, name, line, ct));

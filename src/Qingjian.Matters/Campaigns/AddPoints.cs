@@ -28,26 +28,15 @@ internal static partial class AddPoints
     public static void Map(RouteGroupBuilder campaigns) =>
         campaigns.MapPost("/{id}/points", Handle).Requires(Permission.DispatchTasks).WithSummary("给专项行动增加点位");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
-        string id,
-        Request request,
-        MattersDb db,
-        ISources sources,
-        IDivisions divisions,
-        Workflow<Campaign> workflow,
-        Workflow<CampaignPoint> points,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Answer>> Handle(string id, [Validated] Request request, MattersDb db, ISources sources, IDivisions divisions, Workflow<Campaign> workflow, Workflow<CampaignPoint> points, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (await db.Set<Campaign>().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } campaign)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (campaign.State == CampaignState.Ended)
-            return Refusal.Of("campaign-ended", "行动已经结束，不能再添加点位。").ToProblem();
+            return Refusal.Of("campaign-ended", "行动已经结束，不能再添加点位。");
         var group = UserInput.Text(request.Group) is { Length: > 0 } named ? named : null;
         if (campaign.Lacks(group, "group") is { } lacking)
-            return lacking.ToProblem();
+            return lacking;
         var there = await db.Set<CampaignPoint>().AsNoTracking().Where(each => each.CampaignId == id).ToListAsync(ct);
         // A place that was removed may be pasted again; an enterprise comes back by RestorePoint, not with each label and ring.
         there.RemoveAll(each => each is { State: PointState.Removed, EnterpriseId: null });
@@ -59,21 +48,21 @@ internal static partial class AddPoints
                     ? await sources.KeyUnits(ct)
                     : await db.Segments.Where(each => each.Name == label).Select(each => each.EnterpriseId).ToHashSetAsync(ct);
             if (bearing.Count == 0)
-                return Refusal.OfField("campaign-label", "label", "没有企业带这个标签，请核对名称。").ToProblem();
+                return Refusal.OfField("campaign-label", "label", "没有企业带这个标签，请核对名称。");
             found.AddRange((await Operating(sources, ct)).Where(each => bearing.Contains(each.Id)).Select(each => Of(each, null)));
         }
         if (!ReadPlaces(request.Places, db.Caller, divisions).Try(out var places, out var unread))
-            return unread.ToProblem();
+            return unread;
         var firms = (await sources.AllEnterprises(ct)).ToLookup(each => UserInput.NameKey(each.Name));
         var pasted = places.ConvertAll(Pasted);
         found.AddRange(pasted);
         if (request.Around is { } metres)
         {
             if (metres is < 50 or > 20_000)
-                return Refusal.OfField("campaign-around", "around", "半径在50到20000米之间。").ToProblem();
+                return Refusal.OfField("campaign-around", "around", "半径在50到20000米之间。");
             var centres = there.Where(each => each is { EnterpriseId: null, Longitude: not null, Latitude: not null }).Concat(pasted).ToList();
             if (centres.Count == 0)
-                return Refusal.OfField("campaign-around", "around", "先添加有经纬度的地点，再查找它周边的单位。").ToProblem();
+                return Refusal.OfField("campaign-around", "around", "先添加有经纬度的地点，再查找它周边的单位。");
             found.AddRange(
                 from firm in await Operating(sources, ct)
                 where firm is { Longitude: not null, Latitude: not null }
@@ -89,16 +78,15 @@ internal static partial class AddPoints
                     request.Around is null
                         ? "没有找到要添加的点位：请选一个标签、粘贴地点，或者填写半径。"
                         : "这个半径内没有登记了坐标的在产单位，可以加大半径。"
-                )
-                .ToProblem();
+                );
         var fresh = Fresh(found, there);
         if (there.Count + fresh.Count > Max)
-            return Refusal.Of("campaign-many", $"一次行动最多{Max}个点位，这次会达到{there.Count + fresh.Count}个，请用条件更窄的标签。").ToProblem();
+            return Refusal.Of("campaign-many", $"一次行动最多{Max}个点位，这次会达到{there.Count + fresh.Count}个，请用条件更窄的标签。");
         foreach (var point in fresh)
             points.AddNew(point, "add", $"列入{campaign.Title}");
         campaign.Guests = NameList.Of([.. NameList.In(campaign.Guests), .. fresh.Select(point => point.Division[..6])]);
         await workflow.Commit(campaign, workflow.BeginChange(campaign, "add-points", $"添加{fresh.Count}个点位", ct));
-        return TypedResults.Ok(new Answer(fresh.Count, found.Count - fresh.Count));
+        return new Answer(fresh.Count, found.Count - fresh.Count);
 
         CampaignPoint Of(SourceEnterprise firm, string? near) => PointOf(firm, id, near, group);
 

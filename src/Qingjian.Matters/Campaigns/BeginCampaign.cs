@@ -35,18 +35,10 @@ internal static class BeginCampaign
 
     public static void Map(RouteGroupBuilder campaigns) => campaigns.MapPost("/", Handle).Requires(Permission.DispatchTasks).WithSummary("发起专项行动");
 
-    private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
-        Request request,
-        MattersDb db,
-        InquiryLaw law,
-        Workflow<Campaign> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Begun>> Handle([Validated] Request request, MattersDb db, InquiryLaw law, Workflow<Campaign> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (request.Until < request.From)
-            return Refusal.OfField("campaign-days", "until", "结束日期不能早于开始日期。").ToProblem();
+            return Refusal.OfField("campaign-days", "until", "结束日期不能早于开始日期。");
         var catalogue = law.Matters(db.Today).Body.Matters;
         var matters = UserInput
             .Narrow(request.Matters ?? "")
@@ -55,7 +47,7 @@ internal static class BeginCampaign
             .Distinct()
             .ToList();
         if (matters.Contains(null))
-            return Refusal.OfField("campaign-matters", "matters", $"请从事项目录里选：{string.Join('、', catalogue.Select(each => each.Name))}。").ToProblem();
+            return Refusal.OfField("campaign-matters", "matters", $"请从事项目录里选：{string.Join('、', catalogue.Select(each => each.Name))}。");
         var campaign = new Campaign
         {
             Id = NewId.Make(),
@@ -76,6 +68,6 @@ internal static class BeginCampaign
             BegunAt = db.Now,
         };
         await workflow.Commit(campaign, workflow.BeginCreate(campaign, "begin", $"新建{request.Kind.InChinese()}", ct));
-        return TypedResults.Ok(new Begun(campaign.Id));
+        return new Begun(campaign.Id);
     }
 }

@@ -62,12 +62,10 @@ internal static class CampaignBoard
         IReadOnlyList<RingComplaint>? Complaints
     );
 
-    public static async Task<Results<Ok<Board>, ProblemHttpResult>> Handle(string id, MattersDb db, ExamRings rings, CancellationToken ct)
+    public static async Task<Outcome<Board>> Handle([ById<MattersDb>] Campaign campaign, MattersDb db, ExamRings rings, CancellationToken ct)
     {
-        if (await db.Set<Campaign>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } campaign)
-            return Problems.NotFound();
-        var sites = await rings.Sites(id, ct);
-        var points = await db.Set<CampaignPoint>().AsNoTracking().Where(each => each.CampaignId == id).OrderBy(each => each.Id).ToListAsync(ct);
+        var sites = await rings.Sites(campaign.Id, ct);
+        var points = await db.Set<CampaignPoint>().AsNoTracking().Where(each => each.CampaignId == campaign.Id).OrderBy(each => each.Id).ToListAsync(ct);
         var spots = points.ConvertAll(point =>
         {
             var ring = ExamSite.Around(sites, point.Longitude, point.Latitude);
@@ -76,12 +74,11 @@ internal static class CampaignBoard
         });
         var problems = await db.Set<Problem>()
             .AsNoTracking()
-            .Where(each => each.CampaignId == id && each.State != ProblemState.Withdrawn)
+            .Where(each => each.CampaignId == campaign.Id && each.State != ProblemState.Withdrawn)
             .OrderBy(each => each.Id)
             .ToListAsync(ct);
-        var rechecks = db.Caller.May(Permission.ReadClues) ? await RecheckProblem.Latest(db, id, ct) : [];
-        return TypedResults.Ok(
-            new Board(
+        var rechecks = db.Caller.May(Permission.ReadClues) ? await RecheckProblem.Latest(db, campaign.Id, ct) : [];
+        return new Board(
                 sites.ConvertAll(s => new Ring(
                     s.Id,
                     s.Name,
@@ -97,8 +94,7 @@ internal static class CampaignBoard
                 spots,
                 problems.ConvertAll(problem => Of(problem, spots, sites, rechecks.GetValueOrDefault(problem.Id))),
                 sites.Count > 0 && db.Caller.May(Permission.ReadClues) ? await Complaints(campaign, sites, spots, db, ct) : null
-            )
-        );
+            );
     }
 
     private static Finding Of(Problem it, List<Spot> spots, List<ExamSite> sites, RecheckProblem.Recheck? recheck)

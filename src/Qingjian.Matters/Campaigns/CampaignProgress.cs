@@ -25,10 +25,10 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
         campaigns
             .MapGet(
                 "/{id}/progress",
-                async Task<Results<Ok<Progress>, ProblemHttpResult>> (string id, MattersDb db, CampaignProgress progress, CancellationToken ct) =>
+                async Task<Outcome<Progress>> (string id, MattersDb db, CampaignProgress progress, CancellationToken ct) =>
                     await db.Set<Campaign>().AnyAsync(each => each.Id == id, ct)
-                        ? TypedResults.Ok(await progress.Of(id, null, null, ct))
-                        : Problems.NotFound()
+                        ? await progress.Of(id, null, null, ct)
+                        : Refusal.NotFound
             )
             .Requires(Permission.ReadCases)
             .WithSummary("专项行动的每日统计");

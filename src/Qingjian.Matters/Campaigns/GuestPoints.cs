@@ -37,12 +37,12 @@ internal static class GuestPoints
         points.MapPost("/{id}/accompany", Accompany).Requires(Permission.JoinCampaigns).WithSummary("点位：登记协同情况");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Accompany(
+    private static async Task<Refusal?> Accompany(
         string id,
         NoteOnTask.Request request,
         Workflow<CampaignPoint> workflow,
         CancellationToken ct
-    ) => (await workflow.RunForUser<AccompanyVisit, NoteOnTask.Request>(id, request, ct)).Try(out _, out var problem) ? TypedResults.NoContent() : problem;
+    ) => (await workflow.RunForUser<AccompanyVisit, NoteOnTask.Request>(id, request, ct)).Try(out _, out var problem) ? null : problem;
 
     private static async Task<Ok<List<Joined>>> Read(MattersDb db, ISources sources, CancellationToken ct)
     {

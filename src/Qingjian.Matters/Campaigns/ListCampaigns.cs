@@ -105,7 +105,7 @@ internal static class ListCampaigns
         points.MapDetails<CampaignPoint, Point>(Permission.ReadCases, View);
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Photo(
+    private static async Task<Outcome<FileStreamHttpResult>> Photo(
         string id,
         string file,
         MattersDb db,
@@ -115,7 +115,7 @@ internal static class ListCampaigns
     ) =>
         (await db.Set<CampaignPoint>().AsNoTracking().SingleOrDefaultAsync(point => point.Id == id, ct))?.FileIds.Contains(file) == true
             ? await files.ShowNamed(file, http, ct)
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
     private static IQueryable<CampaignPoint> Rows(MattersDb db, Filter filter) =>
         db.Set<CampaignPoint>().AsNoTracking().WhereEquals(point => point.CampaignId, filter.CampaignId);

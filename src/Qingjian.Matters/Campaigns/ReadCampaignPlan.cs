@@ -22,22 +22,19 @@ internal static class ReadCampaignPlan
 
     private static readonly Orders<Campaign> Order = new("-from") { ["from"] = each => each.From };
 
-    public static async Task<Results<Ok<Plan>, ProblemHttpResult>> Handle(string id, MattersDb db, InviteGuest invite, CancellationToken ct)
+    public static async Task<Outcome<Plan>> Handle([ById<MattersDb>] Campaign campaign, MattersDb db, InviteGuest invite, CancellationToken ct)
     {
-        if (await db.Set<Campaign>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } campaign)
-            return Problems.NotFound();
         var (first, last) = (new DateOnly(campaign.From.Year, 1, 1), new DateOnly(campaign.From.Year, 12, 31));
         var ofYear = await db.OnRecord<Campaign>()
             .Where(each => each.Division == campaign.Division && Campaign.Inspecting.Contains(each.Kind) && each.From >= first && each.From <= last)
             .Select(each => each.Approval)
             .ToListAsync(ct);
         var guests = await db.Set<CampaignGuest>()
-            .Where(one => one.CampaignId == id)
+            .Where(one => one.CampaignId == campaign.Id)
             .OrderBy(one => one.Name)
             .Select(one => new Guest(one.PersonId, one.Name, one.Unit, one.Certificate, one.Group))
             .ToListAsync(ct);
-        return TypedResults.Ok(
-            new Plan(
+        return new Plan(
                 Campaign.Inspecting.Contains(campaign.Kind),
                 campaign.Approval,
                 campaign.Filing,
@@ -45,8 +42,7 @@ internal static class ReadCampaignPlan
                 ofYear.Count(approval => approval is not { FromAbove: true }),
                 guests,
                 db.Caller.May(Permission.DispatchTasks) ? await invite.Offered(campaign, ct) : []
-            )
-        );
+            );
     }
 
     public static async Task<Ok<Page<Shown>>> Public([AsParameters] ListQuery query, MattersDb db, IDivisions divisions, CancellationToken ct) =>

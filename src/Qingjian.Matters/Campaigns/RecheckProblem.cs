@@ -14,7 +14,7 @@ internal static class RecheckProblem
     /// <param name="Found">Whether its officers found something wrong; null until they have reported.</param>
     internal sealed record Recheck(string TaskId, TaskState State, IReadOnlyList<string> Crew, DateOnly? VisitOn, bool? Found);
 
-    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Begun>> Handle(
         string id,
         Request request,
         MattersDb db,
@@ -25,20 +25,20 @@ internal static class RecheckProblem
     )
     {
         if (await db.Set<Problem>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.ProblemId && each.CampaignId == id, ct) is not { } problem)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!problem.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.Of("recheck-foreign", "这个问题不在您的辖区，请由当地或者上级机关派人复查。").ToProblem();
+            return Refusal.Of("recheck-foreign", "这个问题不在您的辖区，请由当地或者上级机关派人复查。");
         if (problem.State is ProblemState.Closed or ProblemState.Withdrawn)
-            return Refusal.Of("recheck-ended", "这个问题已经销号或者撤销，不用复查。").ToProblem();
+            return Refusal.Of("recheck-ended", "这个问题已经销号或者撤销，不用复查。");
         if ((await Latest(db, id, ct)).GetValueOrDefault(problem.Id) is { Found: null })
-            return Refusal.Of("recheck-open", "已经安排了复查，请刷新后打开那项任务。").ToProblem();
+            return Refusal.Of("recheck-open", "已经安排了复查，请刷新后打开那项任务。");
         var purpose = new MakeTask.Purpose("整改复查", $"核实{problem.Number}是否已经改正：{problem.Matter}") { ProblemId = problem.Id, CampaignId = id };
         var task =
             problem.EnterpriseId is { } firm && await sources.Enterprise(firm, ct) is { } source
                 ? await maker.For(source, purpose, ct)
                 : await maker.For(problem.EnterpriseId, problem.Target, problem.Division, problem.Place, purpose, ct);
         await workflow.Commit(task, workflow.BeginCreate(task, "plan", $"发起复查，来自问题 {problem.Number}", ct));
-        return TypedResults.Ok(new Begun(task.Id));
+        return new Begun(task.Id);
     }
 
     /// <summary>By problem, the latest recheck that the reader may know of. One that was merged into another task is as far as that one.</summary>

@@ -101,10 +101,10 @@ internal sealed class ComplaintProgress(
     public static void Map(RouteGroupBuilder complaints) =>
         complaints.MapGet("/{id}/progress", Handle).Requires(Permission.ReadCases).WithSummary("举报件的派发、核查、处理情况和答复稿");
 
-    private static async Task<Results<Ok<Progress>, ProblemHttpResult>> Handle(string id, MattersDb db, ComplaintProgress progress, CancellationToken ct) =>
+    private static async Task<Outcome<Progress>> Handle(string id, MattersDb db, ComplaintProgress progress, CancellationToken ct) =>
         await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } one
-            ? TypedResults.Ok(await progress.Of(one, ct))
-            : Problems.NotFound();
+            ? await progress.Of(one, ct)
+            : Refusal.NotFound;
 
     /// <summary>The latest visit to an enterprise that has reported, but for one task.</summary>
     public static async Task<EarlierVisit?> LastVisit(MattersDb db, string? firm, string? but, CancellationToken ct) =>

@@ -57,20 +57,19 @@ internal static class FollowComplaint
         return system.GetRequiredService<MattersDb>().Set<Complaint>().SingleOrDefaultAsync(each => each.Code == typed, ct);
     }
 
-    private static async Task<Results<Ok<Followed>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
+    private static async Task<Outcome<Followed>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var system = scope.ServiceProvider;
         if (await Find(system, code, ct) is not { } found)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var db = system.GetRequiredService<MattersDb>();
         var receive = system.GetRequiredService<ReceiveComplaint>();
         var clue = found.ClueId is { } id ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) : null;
         var reward = await db.Set<Reward>()
             .AsNoTracking()
             .SingleOrDefaultAsync(each => each.ComplaintId == found.Id && (each.State == RewardState.Approved || each.State == RewardState.Paid), ct);
-        return TypedResults.Ok(
-            new Followed(
+        return new Followed(
                 found.Number,
                 found.Kind,
                 found.Place,
@@ -91,11 +90,10 @@ internal static class FollowComplaint
                 found.FileIds.Count,
                 reward is null ? null : new(reward.Amount, reward.State, reward.State == RewardState.Approved ? reward.PayCode : null, reward.ClaimBy!.Value),
                 await RemoveDeclinedFiles.When(db, found.Id, ct)
-            )
-        );
+            );
     }
 
-    private static async Task<Results<Ok<int>, ProblemHttpResult>> Add(
+    private static async Task<Outcome<int>> Add(
         string code,
         IFormFile file,
         PublicUploads strangers,
@@ -106,18 +104,18 @@ internal static class FollowComplaint
         await using var scope = scopes.AsSystem();
         var system = scope.ServiceProvider;
         if (await Find(system, code, ct) is not { } found)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (found.FileIds.Count >= MaxFiles)
-            return Refusal.Of("complaint-files", $"一件投诉最多附{MaxFiles}个文件。").ToProblem();
+            return Refusal.Of("complaint-files", $"一件投诉最多附{MaxFiles}个文件。");
         // All that can refuse is asked before.
         var workflow = system.GetRequiredService<Workflow<Complaint>>();
         if ((Unwanted(file.ContentType) ?? await workflow.StateRefusal<AddToComplaint>(found, ct)) is { } said)
-            return said.ToProblem();
+            return said;
         await using var content = file.OpenReadStream();
         var name = InformantFiles.PlainName(file.FileName, found.FileIds.Count);
         var saved = await system.GetRequiredService<FileStore>().Save(content, name, found.Division, null, FileKinds.Max, Unwanted, ct);
         if (!saved.Try(out var kept, out var why))
-            return why.ToProblem();
+            return why;
         var added = false;
         await strangers.Note(kept, CancellationToken.None);
         try
@@ -125,9 +123,9 @@ internal static class FollowComplaint
             // It is finished also for a sender who has hung up.
             await system.GetRequiredService<InformantFiles>().Seal(kept, found.FileIds.Count, CancellationToken.None);
             if (await workflow.Run<AddToComplaint, AddToComplaint.Further>(found, new(kept.Id, file.FileName), CancellationToken.None) is { } refused)
-                return refused.ToProblem();
+                return refused;
             added = true;
-            return TypedResults.Ok(found.FileIds.Count);
+            return found.FileIds.Count;
         }
         finally
         {
@@ -139,7 +137,7 @@ internal static class FollowComplaint
     private static Refusal? Unwanted(string type) =>
         type.Split('/')[0] is "image" or "video" ? null : Refusal.Of("complaint-file-kind", "只能附照片或者录像。");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Rate(
+    private static async Task<Refusal?> Rate(
         string code,
         RateReply.Request request,
         IServiceScopeFactory scopes,
@@ -148,9 +146,7 @@ internal static class FollowComplaint
     {
         await using var scope = scopes.AsSystem();
         if (await Find(scope.ServiceProvider, code, ct) is not { } found)
-            return Problems.NotFound();
-        return await scope.ServiceProvider.GetRequiredService<Workflow<Complaint>>().Run<RateReply, RateReply.Request>(found, request, ct) is { } refused
-            ? refused.ToProblem()
-            : TypedResults.NoContent();
+            return Refusal.NotFound;
+        return await scope.ServiceProvider.GetRequiredService<Workflow<Complaint>>().Run<RateReply, RateReply.Request>(found, request, ct);
     }
 }

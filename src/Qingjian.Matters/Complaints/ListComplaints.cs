@@ -187,29 +187,19 @@ internal static class ListComplaints
 
     private static Row Listed(Complaint one, IDivisions divisions) => Plain.Value(one) with { County = divisions.Find(CountyOf(one.Division))?.Name };
 
-    private static async Task<Results<Ok<Beside>, ProblemHttpResult>> Around(
-        string id,
-        MattersDb db,
-        ReceiveComplaint receive,
-        FileStore files,
-        IDecisions decisions,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Beside>> Around([ById<MattersDb>] Complaint one, MattersDb db, ReceiveComplaint receive, FileStore files, IDecisions decisions, CancellationToken ct)
     {
-        if (await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } one)
-            return Problems.NotFound();
         var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == one.ClueId, ct);
         var reward = await db.Set<Reward>()
             .AsNoTracking()
-            .Where(each => each.ComplaintId == id)
+            .Where(each => each.ComplaintId == one.Id)
             .OrderByDescending(each => each.ProposedAt)
             .FirstOrDefaultAsync(ct);
         var assignBy = (clue?.State, one.AcceptedAt) is (ClueState.Registered or ClueState.Verified, { } accepted)
             ? receive.Last("complaint_assign", BeijingTime.DayOf(accepted))
             : null;
         var decision = clue?.CaseId is { } filed ? await decisions.Find(filed, ct) : null;
-        return TypedResults.Ok(
-            new Beside(
+        return new Beside(
                 [.. (await files.Find([.. one.FileIds], ct)).Select(file => new FileLine(file.Id, file.Name, file.Type))],
                 [
                     .. (await receive.Like(one, ct)).Select(each => new Similar(
@@ -233,10 +223,9 @@ internal static class ListComplaints
                 reward is null ? null : new(reward.Id, reward.Amount, reward.State)
             )
             {
-                Sealed = await db.HasSealed(id, ct),
-                FilesRemovedAt = await RemoveDeclinedFiles.When(db, id, ct),
-            }
-        );
+                Sealed = await db.HasSealed(one.Id, ct),
+                FilesRemovedAt = await RemoveDeclinedFiles.When(db, one.Id, ct),
+            };
     }
 
     private static async Task<Ok<Rates>> Sum([AsParameters] ListQuery query, MattersDb db, CancellationToken ct)

@@ -15,12 +15,12 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : EntityA
         complaints.MapGet("/{id}/originals/{fileId}", Original).Requires(Permission.TriageClues).WithSummary("下载举报附件的原件，留下记录");
     }
 
-    private static async Task<Results<Ok<Person>, ProblemHttpResult>> Handle(string id, ReasonRequest request, Workflow<Complaint> workflow, CancellationToken ct) =>
+    private static async Task<Outcome<Person>> Handle(string id, ReasonRequest request, Workflow<Complaint> workflow, CancellationToken ct) =>
         (await workflow.RunForUser<LookAtInformant, ReasonRequest>(id, request, ct)).Try(out var done, out var problem)
-            ? TypedResults.Ok(done.Work.Created.OfType<Person>().Single())
+            ? done.Work.Created.OfType<Person>().Single()
             : problem;
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Original(
+    private static async Task<Outcome<FileStreamHttpResult>> Original(
         string id,
         string fileId,
         MattersDb db,
@@ -29,7 +29,7 @@ internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : EntityA
     ) =>
         await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } one && one.FileIds.Contains(fileId)
             ? await originals.Answer("complaint", id, one.Number, fileId, ct)
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
     private Rule<(Complaint Complaint, UnitOfWork Work)>[] Rules =>
         [

@@ -11,12 +11,12 @@ internal static class NoteSecrecy
     /// <summary>With the next commit.</summary>
     public static void Keep(MattersDb db, string id) => db.KeepSealed(id, "举报人的要求", "要求保密或者奖励");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, MattersDb db, CancellationToken ct)
+    private static async Task<Refusal?> Handle(string id, MattersDb db, CancellationToken ct)
     {
         if (await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } one)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         Keep(db, id);
         await db.Commit(new AuditRecord("complaint.secrecy", "complaint", id, $"{one.Number} 记下举报人的要求"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -61,7 +61,7 @@ internal sealed partial class ProposeDispatch(
     public static void Map(RouteGroupBuilder complaints) =>
         complaints.MapGet("/{id}/proposal", Handle).Requires(Permission.TriageClues).WithSummary("受理并派发的建议：被反映方、执法人员和期限");
 
-    private static async Task<Results<Ok<Proposal>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Proposal>> Handle(
         string id,
         string? enterpriseId,
         DateOnly? on,
@@ -70,8 +70,8 @@ internal sealed partial class ProposeDispatch(
         CancellationToken ct
     ) =>
         await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } one
-            ? TypedResults.Ok(await propose.For(one, enterpriseId, on is { Year: <= 2100 } day && day > db.Today ? day : db.Today, ct))
-            : Problems.NotFound();
+            ? await propose.For(one, enterpriseId, on is { Year: <= 2100 } day && day > db.Today ? day : db.Today, ct)
+            : Refusal.NotFound;
 
     /// <summary>A hotline begins with who has called, as in 市民某某来电反映：. What is wrong stands behind that.</summary>
     internal static string WithoutOpening(string text) => Opening().Replace(text, "");

@@ -26,25 +26,15 @@ internal static class RegisterComplaint
 
     public static void Map(RouteGroupBuilder complaints) => complaints.MapPost("/", Handle).Requires(Permission.TriageClues).WithSummary("登记信访举报");
 
-    private static async Task<Results<Ok<Registered>, ProblemHttpResult>> Handle(
-        Request request,
-        MattersDb db,
-        ReceiveComplaint receive,
-        ComplaintRules rules,
-        FileStore files,
-        InformantMasks masks,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Registered>> Handle([Validated] Request request, MattersDb db, ReceiveComplaint receive, ComplaintRules rules, FileStore files, InformantMasks masks, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (await files.Lacking(request.FileIds, ct) is { } lacking)
-            return lacking.ToProblem();
+            return lacking;
         var outer = UserInput.Optional(request.OuterNumber);
         if (db.CheckNow(rules.All, new(request.Division, request.ReceivedAt ?? db.Now, request.OuterDueAt, db.Now)) is { } broken)
-            return broken.ToProblem();
+            return broken;
         if (await db.Check([rules.Once], (request.Channel, outer, null)) is { } known)
-            return known.ToProblem();
+            return known;
         var made = await receive.Enter(
             new(
                 request.Channel,
@@ -66,6 +56,6 @@ internal static class RegisterComplaint
             ct
         );
         await masks.SealFiles("complaint", made.Id, made.Number, made.FileIds, CancellationToken.None);
-        return TypedResults.Ok(new Registered(made.Id, made.Number, made.Code));
+        return new Registered(made.Id, made.Number, made.Code);
     }
 }

@@ -66,7 +66,7 @@ internal static class SendComplaint
         );
     }
 
-    private static async Task<Results<Ok<Destination>, ProblemHttpResult>> Where(
+    private static async Task<Outcome<Destination>> Where(
         string? division,
         double? longitude,
         double? latitude,
@@ -79,11 +79,11 @@ internal static class SendComplaint
         var receive = scope.ServiceProvider.GetRequiredService<ReceiveComplaint>();
         var code = await CountyOf(division, longitude, latitude, scope.ServiceProvider, ct);
         if (code is null || await receive.DeskOf(code, ct) is not { } desk)
-            return NotOurs(code, divisions).ToProblem();
+            return NotOurs(code, divisions);
         var today = BeijingTime.DayOf(scope.ServiceProvider.GetRequiredService<TimeProvider>().GetUtcNow());
         var acceptBy = BeijingTime.DayOf(receive.Last("complaint_accept", today) ?? BeijingTime.StartOf(today));
         var closeDays = scope.ServiceProvider.GetRequiredService<Clocks>().Limits(today)["complaint_close"].Limit;
-        return TypedResults.Ok(new Destination(code, divisions.NameOf(code), desk.Name, desk.Phone, acceptBy, closeDays));
+        return new Destination(code, divisions.NameOf(code), desk.Name, desk.Phone, acceptBy, closeDays);
     }
 
     // Without borders a position goes to the installation's own bureau, which sends its own or the county's officers there.
@@ -103,30 +103,23 @@ internal static class SendComplaint
             ? Refusal.OfField("complaint-place", "place", "请选择区县，或者在地图上点出位置。")
             : Refusal.OfField("complaint-elsewhere", "place", $"{divisions.NameOf(code)}不由本局管辖，请拨打当地的12369反映。");
 
-    private static async Task<Results<Ok<Sent>, ProblemHttpResult>> Send(
-        Request request,
-        IServiceScopeFactory scopes,
-        IDivisions divisions,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Sent>> Send([Validated] Request request, IServiceScopeFactory scopes, IDivisions divisions, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (UserInput.Text(request.Phone) is { Length: > 0 and < 10 })
-            return Refusal.OfField("complaint-phone", "phone", "请填写11位手机号，或者带区号的座机号；不留电话的请清空。").ToProblem();
+            return Refusal.OfField("complaint-phone", "phone", "请填写11位手机号，或者带区号的座机号；不留电话的请清空。");
         if (!string.IsNullOrEmpty(request.Website))
-            return Refusal.Of("complaint-program", "没有收下。请重新打开页面填写，或者拨打12369。").ToProblem();
+            return Refusal.Of("complaint-program", "没有收下。请重新打开页面填写，或者拨打12369。");
         await using var scope = scopes.AsSystem();
         var receive = scope.ServiceProvider.GetRequiredService<ReceiveComplaint>();
         var code = await CountyOf(request.Division, request.Longitude, request.Latitude, scope.ServiceProvider, ct);
         if (code is null || await receive.DeskOf(code, ct) is null)
-            return NotOurs(code, divisions).ToProblem();
+            return NotOurs(code, divisions);
         var db = scope.ServiceProvider.GetRequiredService<MattersDb>();
         if (db.CheckNow(new ComplaintRules(db, divisions).All, new(code, db.Now, null, db.Now)) is { } broken)
-            return broken.ToProblem();
+            return broken;
         var id = request.Key is { Length: >= 32 } ? Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(request)), 0, 16) : null;
         if (id is not null && await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } first)
-            return TypedResults.Ok(new Sent(first.Code, first.Number));
+            return new Sent(first.Code, first.Number);
         // Whoever chose the county after his telephone said where he is, far from there, has not pointed at the place.
         var pinned = request is { Longitude: { } lon, Latitude: { } lat } && !divisions.IsOutside(code, lon, lat);
         var made = await receive.Enter(
@@ -147,6 +140,6 @@ internal static class SendComplaint
             },
             ct
         );
-        return TypedResults.Ok(new Sent(made.Code, made.Number));
+        return new Sent(made.Code, made.Number);
     }
 }

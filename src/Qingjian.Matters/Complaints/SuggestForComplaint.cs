@@ -39,17 +39,17 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
         complaints.MapPost("/{id}/suggestion", ForStored).Requires(Permission.TriageClues).WithSummary("请智能助手为已登记的举报建议类别、区县和企业");
     }
 
-    private static Results<Assisted<Suggestion>, ProblemHttpResult> ForTyped(Request request, LanguageModel model, SuggestForComplaint suggest)
+    private static Outcome<Assisted<Suggestion>> ForTyped(Request request, LanguageModel model, SuggestForComplaint suggest)
     {
         if ((model.IsOn ? FormFields.Validate(request) : ModelRefusals.Off) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (request.Secret || InformantClauses.AsksSecrecyOrReward($"{request.Name}，{request.Phone}"))
-            return ModelRefusals.Informant.ToProblem();
+            return ModelRefusals.Informant;
         var informant = InformantMask.Of(request.Name ?? "", request.Phone ?? "", request.Text, request.Place ?? "");
         return model.Answer(ct => suggest.For(request.Place ?? "", request.Text, informant, null, ct));
     }
 
-    private static async Task<Results<Assisted<Suggestion>, ProblemHttpResult>> ForStored(
+    private static async Task<Outcome<Assisted<Suggestion>>> ForStored(
         string id,
         MattersDb db,
         LanguageModel model,
@@ -58,7 +58,7 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
     ) =>
         await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } one
             ? model.Answer(cancel => suggest.For(one.Place, one.Text, InformantMask.Plain, one, cancel))
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
     private async Task<Outcome<Suggestion>> For(string place, string text, InformantMask informant, Complaint? stored, CancellationToken ct)
     {

@@ -11,7 +11,7 @@ internal static class DraftReply
         "请根据检查笔录，起草生态环境局给反映问题的群众的答复，以“您好！”开头，五百字以内，通俗、礼貌。写明何时检查了谁、看到了什么、现场采取了什么措施。"
         + "不写人名，不引条文，不评判反映是否属实，不许诺处罚或者复查，不写落款日期。";
 
-    public static async Task<Results<Assisted<CheckedDraft>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Assisted<CheckedDraft>>> Handle(
         string id,
         MattersDb db,
         Workflow<Complaint> workflow,
@@ -22,13 +22,13 @@ internal static class DraftReply
     )
     {
         if (await db.Set<Complaint>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } one)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (await workflow.NotOpen(one, "reply", ct) is { } closed)
-            return closed.ToProblem();
+            return closed;
         var sent = db.Clues.Where(clue => clue.Id == one.ClueId).Select(clue => clue.TaskId);
         var ids = await db.Tasks.Where(task => sent.Contains(task.Id) && task.InspectionId != null).Select(task => task.InspectionId!).ToListAsync(ct);
         if (!(await RecordSources.Read(db, ids, one.ClueId, forOutsiders: true, ct)).Try(out var record, out var why))
-            return why.ToProblem();
+            return why;
         var agency = (await officers.OrganisationFor(one.Division, OrganisationKind.Bureau, ct))?.Name ?? "";
         var sources = new AnswerSources(db.Today, [], [.. record.Texts, new("问题类型", one.Kind.InChinese()), new("答复机关", agency)])
         {

@@ -34,16 +34,16 @@ internal static class TakeDraft
     private sealed record Settled(string CallId, string Text, string Title, string? Decisions);
 
     /// <summary>An answer to a question of law belongs to no file, so only the audit log has it.</summary>
-    public static async Task<Results<Ok<Taken>, ProblemHttpResult>> OfQuestion(Request request, DraftTickets tickets, MattersDb db, CancellationToken ct)
+    public static async Task<Outcome<Taken>> OfQuestion(Request request, DraftTickets tickets, MattersDb db, CancellationToken ct)
     {
         if (!Settle(tickets.Open(request.Ticket, ""), request.Decisions).Try(out var settled, out var why))
-            return why.ToProblem();
+            return why;
         await db.Commit(new AuditRecord("assistant.take-draft", "assistant-call", settled.CallId, settled.Title) { Reason = settled.Decisions }, ct);
-        return TypedResults.Ok(new Taken(settled.Text));
+        return new Taken(settled.Text);
     }
 
     /// <summary>The history of the case or complaint gets a line, where its reviewers see it. Its version stays, and so the open form stays valid.</summary>
-    public static async Task<Results<Ok<Taken>, ProblemHttpResult>> Of<T>(
+    public static async Task<Outcome<Taken>> Of<T>(
         string id,
         Request request,
         DraftTickets tickets,
@@ -54,13 +54,13 @@ internal static class TakeDraft
         where T : class, IStateful
     {
         if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } entity)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!Settle(tickets.Open(request.Ticket, id), request.Decisions).Try(out var settled, out var why))
-            return why.ToProblem();
+            return why;
         var work = workflow.BeginChange(entity, "take-draft", settled.Title, ct).WithReason(settled.Decisions);
         work.AddEvidenceDetail(new { settled.CallId });
         await workflow.Commit(entity, work);
-        return TypedResults.Ok(new Taken(settled.Text));
+        return new Taken(settled.Text);
     }
 
     private static Outcome<Settled> Settle(DraftTickets.Content? draft, IReadOnlyList<Decision> decisions)

@@ -72,17 +72,14 @@ internal static class ListDraws
 
     public static void Map(RouteGroupBuilder draws) => draws.MapGet("/{id}/lists", Show).Requires(Permission.DispatchTasks).WithSummary("抽查的名录和抽取结果");
 
-    private static async Task<Results<Ok<Inside>, ProblemHttpResult>> Show(string id, MattersDb db, Rulebook book, CancellationToken ct)
+    private static async Task<Outcome<Inside>> Show([ById<MattersDb>] Draw draw, MattersDb db, Rulebook book, CancellationToken ct)
     {
-        if (await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(draw => draw.Id == id, ct) is not { } draw)
-            return Problems.NotFound();
-        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == id, ct);
+        var lists = await db.Set<DrawLists>().AsNoTracking().SingleAsync(each => each.Id == draw.Id, ct);
         var names = lists.Inspectors.ToDictionary(each => each.PersonId, each => each.Department is null ? each.Name : $"{each.Name}（{each.Department}）");
         var partners = lists.Inspectors.Where(each => each.Department is not null).Select(each => each.PersonId).ToHashSet();
         var classes = draw.Quotas.ToDictionary(quota => quota.Code, quota => quota.Name);
-        var picks = await Visits(db, id).ToListAsync(ct);
-        return TypedResults.Ok(
-            new Inside(
+        var picks = await Visits(db, draw.Id).ToListAsync(ct);
+        return new Inside(
                 picks.ConvertAll(each => new Pick(
                     each.Source.Place,
                     each.Source.EnterpriseId,
@@ -97,8 +94,7 @@ internal static class ListDraws
                 )),
                 lists.LeftOut,
                 book.Calendar.WorkdaysAfter(db.Today, 1).Day
-            )
-        );
+            );
     }
 
     internal sealed record Visit(DrawnSource Source, FieldTask Task)

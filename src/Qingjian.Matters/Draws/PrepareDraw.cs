@@ -144,54 +144,38 @@ internal static class PrepareDraw
         );
     }
 
-    private static async Task<Results<Ok<Prepared>, ProblemHttpResult>> Handle(
-        Request request,
-        MattersDb db,
-        Candidates candidates,
-        ISources sources,
-        IOfficers officers,
-        DrawLaw law,
-        InquiryLaw inquiry,
-        IDivisions divisions,
-        JointPartners partners,
-        SecretBox secrets,
-        Workflow<Draw> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Prepared>> Handle([Validated] Request request, MattersDb db, Candidates candidates, ISources sources, IOfficers officers, DrawLaw law, InquiryLaw inquiry, IDivisions divisions, JointPartners partners, SecretBox secrets, Workflow<Draw> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var today = db.Today;
         DateTimeOffset? valueAt = request.ValueTime is { } time ? BeijingTime.InstantOf(request.ValueOn.ToDateTime(time)) : null;
         if ((valueAt ?? BeijingTime.StartOf(request.ValueOn)) <= db.Now)
             return Refusal
-                .OfField("draw-value-known", "valueOn", "这个数现在已经能知道了，请选一个以后才公布的数；今天晚些时候公布的，请写明时刻。")
-                .ToProblem();
+                .OfField("draw-value-known", "valueOn", "这个数现在已经能知道了，请选一个以后才公布的数；今天晚些时候公布的，请写明时刻。");
         if (request.PublishBy < request.ValueOn)
-            return Refusal.OfField("draw-publish-by", "publishBy", "期限不能早于抽取的日期。").ToProblem();
+            return Refusal.OfField("draw-publish-by", "publishBy", "期限不能早于抽取的日期。");
         if (request.VisitBy < request.ValueOn || request.VisitBy > request.PublishBy)
-            return Refusal.OfField("draw-visit-by", "visitBy", "查完的期限应在抽取的日期和公开的期限之间，请改正。").ToProblem();
+            return Refusal.OfField("draw-visit-by", "visitBy", "查完的期限应在抽取的日期和公开的期限之间，请改正。");
         if (db.CheckNow([NotFarOff], (request.PublishBy, today)) is { } far)
-            return far.ToProblem();
+            return far;
         if (request.Percents?.Values.Any(percent => percent is < 0 or > 100) == true)
-            return Refusal.OfField("draw-count", "counts", "比例应在0到100之间，请改正。").ToProblem();
+            return Refusal.OfField("draw-count", "counts", "比例应在0到100之间，请改正。");
         var matters = inquiry.Matters(today).Body.Of(request.Matters ?? []).ToList();
         if (matters.Count < (request.Matters?.Distinct().Count() ?? 0))
-            return Refusal.OfField("draw-matters", "matters", "抽查事项清单里没有所选的事项，请刷新后重新选择。").ToProblem();
+            return Refusal.OfField("draw-matters", "matters", "抽查事项清单里没有所选的事项，请刷新后重新选择。");
         var scope = new DrawScope([.. (request.Labels ?? []).OfType<string>()], [.. (request.Industries ?? []).OfType<string>()], request.Kinds ?? []);
         var candidate = await candidates.Today(scope, request.VisitBy ?? request.PublishBy, ct);
         var firms = string.IsNullOrWhiteSpace(request.JointObjects) ? [] : await sources.AllEnterprises(ct);
         if (!(await partners.Read(request.Partners ?? [], ct)).Try(out var chosen, out var why))
-            return why.ToProblem();
+            return why;
         if (!JointLists.Read(candidate, firms, request.JointObjects, request.JointInspectors, chosen, law.On(today).Team).Try(out var joint, out why))
-            return why.ToProblem();
+            return why;
         var lists = joint.Lists;
         var counts = request.Counts.ToDictionary();
         foreach (var quota in lists.Quotas)
             if (request.Percents is { } shares && shares.TryGetValue(quota.Code, out var share))
                 counts.TryAdd(quota.Code, (int)Math.Ceiling(quota.Objects * share / 100));
         if (!Decide(lists, counts, law.On(today).Team).Try(out var quotas, out why))
-            return why.ToProblem();
+            return why;
 
         var (id, secret) = (NewId.Make(), RandomNumberGenerator.GetBytes(Drawing.SecretBytes));
         var inspectors = lists.Areas.Select((each, at) => new NumberedInspector($"{at + 1:000}", each.Key.PersonId, each.Key.Name)).ToList();
@@ -254,7 +238,7 @@ internal static class PrepareDraw
         // The log of evidence bears the digests from this moment on.
         var work = workflow.BeginCreate(draw, "seal", $"封存{quotas.Sum(quota => quota.Objects)}家对象和{inspectors.Count}名检查人员的名单", ct);
         await workflow.Commit(draw, work.AddEvidenceDetail(new { draw.PoolDigest, draw.SecretDigest }));
-        return TypedResults.Ok(new Prepared(id));
+        return new Prepared(id);
     }
 
     // Pure: what the lists hold and what was asked, in; the numbers to draw or the refusal, out.

@@ -57,15 +57,14 @@ internal static class PublicDraws
     private static async Task<Ok<Page<Row>>> List([AsParameters] ListQuery query, MattersDb db, CancellationToken ct) =>
         TypedResults.Ok((await All(db).WhereContains(query, draw => draw.Number, draw => draw.Agency).ToPage(query, Orders, ct)).As(ViewOf));
 
-    private static async Task<Results<Ok<File>, ProblemHttpResult>> Show(string id, MattersDb db, CancellationToken ct)
+    private static async Task<Outcome<File>> Show(string id, MattersDb db, CancellationToken ct)
     {
         if (await All(db).SingleOrDefaultAsync(draw => draw.Id == id, ct) is not { } draw)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var visits = draw.State == DrawState.Published || draw.PartlyAt is not null ? await ListDraws.Results(db, id, ct) : [];
         var pending = draw.State == DrawState.Published ? 0 : visits.RemoveAll(each => !TaskStateMachine.Ended.Contains(each.Task.State));
         var drawn = draw.Quotas.Sum(quota => quota.Count);
-        return TypedResults.Ok(
-            new File(
+        return new File(
                 ViewOf(draw),
                 visits.ConvertAll(each => new Pick(
                     each.Source.EnterpriseId,
@@ -76,14 +75,13 @@ internal static class PublicDraws
                 )),
                 pending,
                 visits.Count(each => each.Reassigned)
-            )
-        );
+            );
     }
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken ct)
     {
         if (await All(db).SingleOrDefaultAsync(draw => draw.Id == id && draw.State == DrawState.Published, ct) is not { } draw)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var file = await FileOf(draw, db, secrets, ct);
         return TypedResults.File(Encoding.UTF8.GetBytes(file.Write()), "text/plain; charset=utf-8", $"{draw.Number}.txt");
     }

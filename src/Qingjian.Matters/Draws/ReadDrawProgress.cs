@@ -76,12 +76,12 @@ internal static class ReadDrawProgress
         draws.MapGet("/{id}/recomputed", Recompute).Requires(Permission.ReadClues).WithSummary("按封存的名单复算抽取结果");
     }
 
-    private static async Task<Results<Ok<Recomputed>, ProblemHttpResult>> Recompute(string id, MattersDb db, SecretBox secrets, CancellationToken ct) =>
+    private static async Task<Outcome<Recomputed>> Recompute(string id, MattersDb db, SecretBox secrets, CancellationToken ct) =>
         await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id && each.DrawnAt != null, ct) is { } draw
-            ? TypedResults.Ok(new Recomputed((await PublicDraws.FileOf(draw, db, secrets, ct)).Check().Right))
-            : Problems.NotFound();
+            ? new Recomputed((await PublicDraws.FileOf(draw, db, secrets, ct)).Check().Right)
+            : Refusal.NotFound;
 
-    private static async Task<Results<Ok<Progress>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Progress>> Handle(
         string id,
         MattersDb db,
         DrawSchedules schedules,
@@ -90,7 +90,7 @@ internal static class ReadDrawProgress
     )
     {
         if (await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id && each.DrawnAt != null, ct) is not { } draw)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var (today, last, heads) = (db.Today, draw.LastVisitDay(), db.Caller.HeadsVisits);
         var lines = await Lines(db, id, ct);
         var calledOff = lines.RemoveAll(line => line.State == Dismissed);
@@ -109,8 +109,7 @@ internal static class ReadDrawProgress
             : first;
         var days = schedules.Workdays(first, end > draw.PublishBy ? end : draw.PublishBy).Union([last, draw.PublishBy, end]).Order();
         var counties = lines.GroupBy(line => line.Division[..Math.Min(6, line.Division.Length)]).OrderBy(same => same.Key, StringComparer.Ordinal);
-        return TypedResults.Ok(
-            new Progress(
+        return new Progress(
                 Count(lines),
                 calledOff,
                 heads ? Forecast(last) : null,
@@ -131,8 +130,7 @@ internal static class ReadDrawProgress
                 [.. counties.Select(same => new County(same.Key, CountyName(divisions, same.Key), Count([.. same])))],
                 causes.ConvertAll(cause => new Cause(cause.Key, cause.Remedy, cause.Words, [.. cause.Tasks.Select(task => task.Id)])),
                 heads ? await OpenVisits(db, id, unstaffed, divisions, ct) : []
-            )
-        );
+            );
 
         // By the approved days; what has none is counted at an even pace.
         int Planned(List<Line> some, DateOnly day) =>

@@ -27,7 +27,7 @@ internal static class SendDrawn
 
     public static void Map(RouteGroupBuilder draws) => draws.MapPost("/{id}/send", Handle).Requires(Permission.DispatchTasks).WithSummary("把抽中的检查派为任务");
 
-    private static async Task<Results<Ok<Sent>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Sent>> Handle(
         string id,
         Request request,
         MattersDb db,
@@ -37,11 +37,11 @@ internal static class SendDrawn
     )
     {
         if (await db.Set<Draw>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } draw)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (FormFields.Validate(request, db.Today) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (request.PerDay < 1)
-            return Refusal.OfField("visits-per-day", "perDay", "每人每天至少一家，请改正或者不填。").ToProblem();
+            return Refusal.OfField("visits-per-day", "perDay", "每人每天至少一家，请改正或者不填。");
         var schedule = await schedules.Of(draw, schedules.Window(draw, request.VisitOn), ct);
         var waiting = schedule.Tasks.Where(task => task.State == TaskState.Triaged || (request.Spread && task.State == TaskState.Returned)).ToList();
         var onSite = waiting.Where(task => !schedule.IsOffSite(task)).ToDictionary(task => task.Id);
@@ -68,6 +68,6 @@ internal static class SendDrawn
                 sent++;
             await db.DiscardChanges();
         }
-        return TypedResults.Ok(new Sent(sent, left, remote, placed.Count - tried, plan?.PerDay));
+        return new Sent(sent, left, remote, placed.Count - tried, plan?.PerDay);
     }
 }

@@ -34,17 +34,8 @@ internal static class BeginDuties
                 cell is "牵头" or "牵头人" or ['牵', '头', .., '单', '位'] or "牵头部门" or "牵头科室" or "牵头处室" or "牵头领导" && cell.Length <= 8
             );
 
-    private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
-        Request request,
-        MattersDb db,
-        DutyLists lists,
-        IOfficers officers,
-        Workflow<DutyItem> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Begun>> Handle([Validated] Request request, MattersDb db, DutyLists lists, IOfficers officers, Workflow<DutyItem> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request, db.Today) is { } fault)
-            return fault.ToProblem();
         var today = db.Today;
         var name = UserInput.Text(request.Name);
         List<DutyLine> lines;
@@ -56,11 +47,10 @@ internal static class BeginDuties
                 rows.RemoveAt(0);
             if (name.Length == 0 || rows.Count == 0)
                 return Refusal
-                    .OfField("duty-lines", name.Length == 0 ? "name" : "lines", name.Length == 0 ? "请填写清单名称。" : "请粘贴任务，每行一项。")
-                    .ToProblem();
+                    .OfField("duty-lines", name.Length == 0 ? "name" : "lines", name.Length == 0 ? "请填写清单名称。" : "请粘贴任务，每行一项。");
             var cells = rows.ConvertAll(line => line.Split(['\t', '，', ',', ';', '；']).Select(UserInput.Text).ToList());
             if (cells.FindIndex(line => line.Count < 2 || line[0].Length == 0 || line[1].Length == 0) is >= 0 and var wrong)
-                return Refusal.OfField("duty-lines", "lines", $"第{wrong + 1}行要有任务和牵头单位两项。").ToProblem();
+                return Refusal.OfField("duty-lines", "lines", $"第{wrong + 1}行要有任务和牵头单位两项。");
             lines = cells.ConvertAll(line => new DutyLine("", line[0], "", line[1], line.Count > 2 ? line[2] : ""));
         }
         else
@@ -94,6 +84,6 @@ internal static class BeginDuties
                 $"列入{name}"
             );
         await db.Commit(new AuditRecord("duty-item.list", "duty-item", "list", $"建立责任清单“{name}”，{lines.Count}项"), ct);
-        return TypedResults.Ok(new Begun(lines.Count));
+        return new Begun(lines.Count);
     }
 }

@@ -21,29 +21,19 @@ internal static class BeginEmergency
 
     public static void Map(RouteGroupBuilder emergencies) => emergencies.MapPost("/", Handle).Requires(Permission.StandDuty).WithSummary("登记突发环境事件");
 
-    private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
-        Request request,
-        MattersDb db,
-        ISources sources,
-        IDivisions divisions,
-        EmergencyLaw law,
-        Workflow<Emergency> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Begun>> Handle([Validated] Request request, MattersDb db, ISources sources, IDivisions divisions, EmergencyLaw law, Workflow<Emergency> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (request.HappenedAt > db.Now)
-            return Refusal.OfField("emergency-time", "happenedAt", "发生时间不能晚于现在。").ToProblem();
+            return Refusal.OfField("emergency-time", "happenedAt", "发生时间不能晚于现在。");
         var reported = request.ReportedAt?.ToUniversalTime() ?? db.Now;
         if (reported < request.HappenedAt || reported > db.Now)
-            return Refusal.OfField("emergency-time", "reportedAt", "接报时间不得早于发生时间，不得晚于现在。").ToProblem();
+            return Refusal.OfField("emergency-time", "reportedAt", "接报时间不得早于发生时间，不得晚于现在。");
         var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, ct);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
-            return Refusal.OfField("emergency-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。").ToProblem();
+            return Refusal.OfField("emergency-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
         var division = firm?.Division ?? request.Division ?? "";
         if (divisions.Find(division) is null || !division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.OfField("emergency-division", "division", "请选择企业，或者管辖范围内的区县。").ToProblem();
+            return Refusal.OfField("emergency-division", "division", "请选择企业，或者管辖范围内的区县。");
         var emergency = new Emergency
         {
             Id = NewId.Make(),
@@ -62,6 +52,6 @@ internal static class BeginEmergency
             Steps = law.For(request.Level, reported, BeijingTime.DayOf(reported)),
         };
         await workflow.Commit(emergency, workflow.BeginCreate(emergency, "begin", request.Drill ? "开始演练" : "接报，启动响应", ct));
-        return TypedResults.Ok(new Begun(emergency.Id));
+        return new Begun(emergency.Id);
     }
 }

@@ -58,32 +58,20 @@ internal static class ListEmergencies
         emergencies.MapGet("/{id}/monitoring", Plan).Requires(Permission.ReadDuty).WithSummary("应急监测方案的限值、应测和缺测");
     }
 
-    private static async Task<Results<Ok<List<Planned>>, ProblemHttpResult>> Plan(string id, MattersDb db, EmergencyLimits limits, CancellationToken ct)
+    private static Outcome<List<Planned>> Plan([ById<MattersDb>] Emergency entity, MattersDb db, EmergencyLimits limits)
     {
-        if (await db.Set<Emergency>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } entity)
-            return Problems.NotFound();
         var lines =
             from line in WatchPlan.Of(entity, db.Now)
             let limit = limits.Of(entity, entity.Points.First(point => point.Name == line.Point), line.Factor, BeijingTime.DayOf(entity.ReportedAt))
             select new Planned(line, limit, limit is null ? null : EmergencyLimits.Words(limit));
-        return TypedResults.Ok(lines.ToList());
+        return lines.ToList();
     }
 
-    private static async Task<Results<Ok<Near>, ProblemHttpResult>> Around(
-        string id,
-        MattersDb db,
-        IEntries entries,
-        ISources sources,
-        IOfficers officers,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Near>> Around([ById<MattersDb>] Emergency at, MattersDb db, IEntries entries, ISources sources, IOfficers officers, CancellationToken ct)
     {
-        if (await db.Set<Emergency>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } at)
-            return Problems.NotFound();
         var firms = (await sources.AllEnterprises(ct)).ToDictionary(each => each.Id);
         var supplies = await entries.Of("supplies", null, null, db.Today, ct);
-        return TypedResults.Ok(
-            new Near(
+        return new Near(
                 [.. (await officers.Qualified(at.Division, db.Now, ct)).Take(30).Select(each => new Help(each.Name, each.OrganisationName))],
                 [
                     .. supplies
@@ -106,8 +94,7 @@ internal static class ListEmergencies
                     orderby far
                     select new Neighbour(firm.Id, firm.Name, far.Value),
                 ]
-            )
-        );
+            );
     }
 
     private static double? Kilometres(Emergency at, SourceEnterprise firm) =>

@@ -11,7 +11,7 @@ internal static class BeginChecklist
 
     internal sealed record Begun(string Id);
 
-    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Begun>> Handle(
         Request request,
         [AsParameters] ShowChecklists.Shelf shelf,
         ChecklistDrafts drafts,
@@ -21,10 +21,10 @@ internal static class BeginChecklist
     {
         var source = request.CopyOf is { } id ? (await shelf.Own(id, ct))?.Form ?? shelf.OneShipped(id) : new FormDefinition("", "", "", [], []);
         if (source is null)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var checklist = drafts.New(source with { Id = request.Revises ? source.Id : "", Version = "" }, "", []);
         var line = request.CopyOf is null ? "新建清单" : $"{(request.Revises ? "修订" : "复制")}{checklist.Title}";
         await workflow.Commit(checklist, workflow.BeginCreate(checklist, "begin", line, ct));
-        return TypedResults.Ok(new Begun(checklist.Id));
+        return new Begun(checklist.Id);
     }
 }

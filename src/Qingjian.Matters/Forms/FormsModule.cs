@@ -16,7 +16,7 @@ internal static class FormsModule
 
     public static void MapForms(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/question-banks", (QuestionBanks banks, TimeProvider clock) => TypedResults.Ok(banks.On(BeijingTime.DayOf(clock.GetUtcNow()))))
+        app.MapGroup("/api").MapGet("/question-banks", (QuestionBanks banks, TimeProvider clock) => TypedResults.Ok(banks.On(BeijingTime.DayOf(clock.GetUtcNow()))))
             .WithTags("checklists")
             .Requires(Permission.ReadClues)
             .WithSummary("询问笔录的问题库");

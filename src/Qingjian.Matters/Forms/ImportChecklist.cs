@@ -11,7 +11,7 @@ internal static class ImportChecklist
 
     internal sealed record Imported(string Id);
 
-    public static async Task<Results<Ok<Imported>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Imported>> Handle(
         Request request,
         FileStore files,
         ChecklistDrafts drafts,
@@ -21,17 +21,17 @@ internal static class ImportChecklist
     )
     {
         if (await files.Find([request.FileId], ct) is not [var file])
-            return Refusal.Of("checklist-file", "没有找到上传的文件，请重新选择。").ToProblem();
+            return Refusal.Of("checklist-file", "没有找到上传的文件，请重新选择。");
         await using var content = files.Open(file);
         if (!XlsForm.Read(content, drafts.Codes).Try(out var read, out var why))
-            return why.ToProblem();
+            return why;
         var checklist = drafts.New(read.Form, file.Id, read.Remarks);
         await db.ClaimUnique(["checklist", checklist.Code], ct);
         if (request.Edit != true && await drafts.EditionTaken(checklist, ct))
-            return Refusal.Of("checklist-edition", $"{checklist.Code}已经有第{checklist.Edition}版。请在settings表的version列填写新的版本号。").ToProblem();
+            return Refusal.Of("checklist-edition", $"{checklist.Code}已经有第{checklist.Edition}版。请在settings表的version列填写新的版本号。");
         if (request.Edit != true && await drafts.Flaws(checklist, ct) is [])
             checklist.State = ChecklistState.Drafted;
         await workflow.Commit(checklist, workflow.BeginCreate(checklist, "import", $"导入{file.Name}，共{checklist.Questions}项", ct).AttachDigest(file.Sha256));
-        return TypedResults.Ok(new Imported(checklist.Id));
+        return new Imported(checklist.Id);
     }
 }

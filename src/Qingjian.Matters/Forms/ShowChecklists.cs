@@ -78,7 +78,7 @@ internal static class ShowChecklists
             .WithSummary("下载内置的检查清单（XLSForm）");
     }
 
-    private static async Task<Results<Ok<Content>, ProblemHttpResult>> ShowOwn(
+    private static async Task<Outcome<Content>> ShowOwn(
         string id,
         [AsParameters] Shelf shelf,
         ChecklistDrafts drafts,
@@ -89,17 +89,17 @@ internal static class ShowChecklists
         return Show(own?.Form, shelf.Codes, own?.State == ChecklistState.Editing ? await drafts.Flaws(own, ct) : null);
     }
 
-    private static Results<Ok<Content>, ProblemHttpResult> Show(FormDefinition? form, KnownCodes codes, IReadOnlyList<ChecklistFlaw>? flaws = null)
+    private static Outcome<Content> Show(FormDefinition? form, KnownCodes codes, IReadOnlyList<ChecklistFlaw>? flaws = null)
     {
         if (form is null)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var causes = form.Items.SelectMany(item => item.ViolationCodes).Distinct().Select(code => (code, codes.Cause(code) ?? code));
         var factors = form.Items.Select(item => item.Factor).OfType<string>().Distinct().Select(code => (code, codes.Factor(code)?.Name ?? code));
-        return TypedResults.Ok(new Content(form, causes.Concat(factors).DistinctBy(each => each.code).ToDictionary()) { Flaws = flaws });
+        return new Content(form, causes.Concat(factors).DistinctBy(each => each.code).ToDictionary()) { Flaws = flaws };
     }
 
-    private static Results<FileContentHttpResult, ProblemHttpResult> Download(FormDefinition? form) =>
-        form is null ? Problems.NotFound() : TypedResults.File(XlsFormWriter.Write(form), XlsxBook.MediaType, $"{form.Title}-{form.Version}.xlsx");
+    private static Outcome<FileContentHttpResult> Download(FormDefinition? form) =>
+        form is null ? Refusal.NotFound : TypedResults.File(XlsFormWriter.Write(form), XlsxBook.MediaType, $"{form.Title}-{form.Version}.xlsx");
 
     internal sealed record Shelf(MattersDb Db, Rulebook Book, IDivisions Divisions)
     {

@@ -85,7 +85,7 @@ internal static class HandbookModule
 
     public static void MapHandbook(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/handbook", Read).WithTags("handbook").Requires(Permission.SignedIn).WithSummary("执法手册：手机上查阅的法规和表格");
+        app.MapGroup("/api").MapGet("/handbook", Read).WithTags("handbook").Requires(Permission.SignedIn).WithSummary("执法手册：手机上查阅的法规和表格");
         var statutes = app.MapGroup("/api/statutes").WithTags("法规全文");
         statutes.MapGet("/words", ReadCited.Handle).Requires(Permission.ReadSettings).WithSummary("所引条、款、项在某一天的原文");
         statutes.MapGet("/search", SearchStatutes.Handle).Requires(Permission.ReadSettings).WithSummary("按关键词、俗称或条号检索法规");

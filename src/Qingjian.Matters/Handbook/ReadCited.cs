@@ -23,12 +23,12 @@ internal static class ReadCited
 
     /// <param name="cite">As 生态环境法典第1175条第1款第8项、第2款.</param>
     /// <param name="day">The day whose wording is wanted; today unless given.</param>
-    public static Results<Ok<Answer>, ProblemHttpResult> Handle(string? cite, DateOnly? day, Statutes statutes, TimeProvider clock)
+    public static Outcome<Answer> Handle(string? cite, DateOnly? day, Statutes statutes, TimeProvider clock)
     {
         if (cite is not { Length: <= Longest } || Citation.Read(cite) is not { } places)
-            return Refusal.OfField("citation-unread", "cite", "请把条款写成“水污染防治法第83条第2项”的样子。").ToProblem();
+            return Refusal.OfField("citation-unread", "cite", "请把条款写成“水污染防治法第83条第2项”的样子。");
         var on = day ?? BeijingTime.DayOf(clock.GetUtcNow());
-        return TypedResults.Ok(new Answer([.. places.GroupBy(place => (place.Law, place.Article), (_, same) => Of([.. same], on, statutes))]));
+        return new Answer([.. places.GroupBy(place => (place.Law, place.Article), (_, same) => Of([.. same], on, statutes))]);
     }
 
     private static Article Of(List<Citation> places, DateOnly day, Statutes statutes)

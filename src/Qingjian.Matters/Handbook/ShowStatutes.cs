@@ -33,8 +33,8 @@ internal static class ShowStatutes
         );
 
     /// <param name="day">The version that holds on this day; the latest unless given.</param>
-    public static Results<Ok<Statute>, ProblemHttpResult> One(string? law, DateOnly? day, Statutes statutes) =>
-        statutes.Versions(law ?? "").LastOrDefault(each => day is null || each.HoldsOn(day.Value)) is { } text ? TypedResults.Ok(text) : Problems.NotFound();
+    public static Outcome<Statute> One(string? law, DateOnly? day, Statutes statutes) =>
+        statutes.Versions(law ?? "").LastOrDefault(each => day is null || each.HoldsOn(day.Value)) is { } text ? text : Refusal.NotFound;
 
     public static Task<int> Waiting(MattersDb db, CancellationToken ct) =>
         db.Set<StatuteText>().CountAsync(each => each.State == StatuteTextState.Drafted, ct);

@@ -24,10 +24,8 @@ internal static class CorrectPast
         past.MapPost("/{id}/remove", Remove).Requires(Permission.Publish).WithSummary("撤回一条历史数据");
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Show(string id, MattersDb db, IEnumerable<IPastImport> kinds, CancellationToken ct)
+    private static async Task<Outcome<View>> Show([ById<MattersDb>] BroughtIn row, MattersDb db, IEnumerable<IPastImport> kinds, CancellationToken ct)
     {
-        if (await db.Set<BroughtIn>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } row)
-            return Problems.NotFound();
         var kind = kinds.Of(row);
         var cells = (await kind.Columns(ct)).Select(column => new Cell(
             column.Title,
@@ -37,12 +35,10 @@ internal static class CorrectPast
             column.Width >= 40,
             row.Cells.GetValueOrDefault(column.Title, "")
         ));
-        return TypedResults.Ok(
-            new View(ListPast.View(row, kinds), row.Version, [.. cells], db.Caller.May(kind.Duty), (await kind.WorkedOn(id, ct))?.Message)
-        );
+        return new View(ListPast.View(row, kinds), row.Version, [.. cells], db.Caller.May(kind.Duty), (await kind.WorkedOn(row.Id, ct))?.Message);
     }
 
-    private static Task<Results<NoContent, ProblemHttpResult>> Correct(
+    private static Task<Refusal?> Correct(
         string id,
         Correction correction,
         MattersDb db,
@@ -63,7 +59,7 @@ internal static class CorrectPast
             ct
         );
 
-    private static Task<Results<NoContent, ProblemHttpResult>> Remove(
+    private static Task<Refusal?> Remove(
         string id,
         Removal removal,
         MattersDb db,
@@ -71,7 +67,7 @@ internal static class CorrectPast
         CancellationToken ct
     ) => Change(id, FormFields.Validate(removal), (kind, row) => kind.Remove(row, removal.Reason.Trim(), ct), db, kinds, ct);
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Change(
+    private static async Task<Refusal?> Change(
         string id,
         Refusal? unfit,
         Func<IPastImport, BroughtIn, Task<Refusal?>> change,
@@ -81,11 +77,11 @@ internal static class CorrectPast
     )
     {
         if (await db.Set<BroughtIn>().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } row)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var kind = kinds.Of(row);
         db.StandInPostThat(post => post.May(kind.Duty));
         if (!db.Caller.May(kind.Duty))
-            return Refusal.Of("no-duty", $"当前岗位“{db.Caller.PostTitle}”不能改动{kind.Name}，请换用可以导入它的岗位。").ToProblem(403);
-        return (unfit ?? await change(kind, row)) is { } why ? why.ToProblem() : TypedResults.NoContent();
+            return Refusal.Of("no-duty", $"当前岗位“{db.Caller.PostTitle}”不能改动{kind.Name}，请换用可以导入它的岗位。").WithStatus(403);
+        return (unfit ?? await change(kind, row));
     }
 }

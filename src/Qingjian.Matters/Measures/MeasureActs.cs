@@ -25,21 +25,12 @@ internal static class AskForMeasure
 
     public static void Map(RouteGroupBuilder measures) => measures.MapPost("/", Handle).Requires(Permission.ExecuteDecisions).WithSummary("提请联动措施");
 
-    private static async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(
-        Request request,
-        MattersDb db,
-        ISources sources,
-        Workflow<LinkedMeasure> workflow,
-        FileStore files,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Asked>> Handle([Validated] Request request, MattersDb db, ISources sources, Workflow<LinkedMeasure> workflow, FileStore files, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (await files.Lacking(request.FileIds, ct) is { } lacking)
-            return lacking.ToProblem();
+            return lacking;
         if (await sources.Enterprise(request.EnterpriseId, ct) is not { } firm)
-            return Refusal.OfField("measure-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。").ToProblem();
+            return Refusal.OfField("measure-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
         var measure = new LinkedMeasure
         {
             Id = NewId.Make(),
@@ -54,7 +45,7 @@ internal static class AskForMeasure
             FileIds = request.FileIds,
         };
         await workflow.Commit(measure, workflow.BeginCreate(measure, "ask", $"提请{measure.By}{measure.Kind.InChinese()}", ct));
-        return TypedResults.Ok(new Asked(measure.Id));
+        return new Asked(measure.Id);
     }
 }
 

@@ -40,7 +40,7 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
             .WithSummary("企业告知许可事项已完成");
     }
 
-    private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Check(Finding request, CancellationToken ct)
+    private Task<Outcome<PermitTally>> Check(Finding request, CancellationToken ct)
     {
         var (kind, state) = request.Answer switch
         {
@@ -59,10 +59,10 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
         );
     }
 
-    private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Remind(Chosen request, CancellationToken ct) =>
+    private Task<Outcome<PermitTally>> Remind(Chosen request, CancellationToken ct) =>
         Note(request.Ids, null, PermitNoteKind.Reminded, "提醒企业", null, due => due.CanRemind(db.Today), ct);
 
-    private async Task<Results<Ok<PermitTally>, ProblemHttpResult>> Note(
+    private async Task<Outcome<PermitTally>> Note(
         IReadOnlyList<string> ids,
         Refusal? fault,
         PermitNoteKind kind,
@@ -73,14 +73,14 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
     )
     {
         if ((fault ?? PermitTally.Fault(ids)) is { } why)
-            return why.ToProblem();
+            return why;
         var (firms, chosen) = (PermitItem.FirmsOf(ids), ids.ToHashSet());
         var notes = await PermitNotes.Read(db, firms, ct);
         var dues = (await calendar.Dues(firms, ct)).FindAll(due => chosen.Contains(due.Id) && allows(due));
         if (kind is PermitNoteKind.Done or PermitNoteKind.Claimed)
             dues.RemoveAll(due => due.IsTooEarly(db.Today));
         if (dues.Count == 0)
-            return PermitTally.Nothing.ToProblem();
+            return PermitTally.Nothing;
         List<AuditRecord> audits = [];
         foreach (var same in dues.GroupBy(due => due.Firm.Id))
         {
@@ -92,6 +92,6 @@ internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSign
         await db.CommitAll(audits, ct);
         live.Raise("permits");
         live.Raise("inbox");
-        return TypedResults.Ok(new PermitTally(dues.Count, chosen.Count - dues.Count));
+        return new PermitTally(dues.Count, chosen.Count - dues.Count);
     }
 }

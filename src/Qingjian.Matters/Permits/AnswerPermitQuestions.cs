@@ -47,7 +47,7 @@ internal sealed class AnswerPermitQuestions(
             .WithSummary("把排污许可疑问登记为线索");
     }
 
-    private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Settle(Settlement request, CancellationToken ct) =>
+    private Task<Outcome<PermitTally>> Settle(Settlement request, CancellationToken ct) =>
         Each(
             request.Ids,
             FormFields.Validate(request, db.Today),
@@ -64,7 +64,7 @@ internal sealed class AnswerPermitQuestions(
             ct
         );
 
-    private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Ask(Demand request, CancellationToken ct) =>
+    private Task<Outcome<PermitTally>> Ask(Demand request, CancellationToken ct) =>
         Each(
             request.Ids,
             FormFields.Validate(request, db.Today),
@@ -84,7 +84,7 @@ internal sealed class AnswerPermitQuestions(
             ct
         );
 
-    private Task<Results<Ok<PermitTally>, ProblemHttpResult>> Raise(Suspicion request, CancellationToken ct) =>
+    private Task<Outcome<PermitTally>> Raise(Suspicion request, CancellationToken ct) =>
         Each(
             request.Ids,
             FormFields.Validate(request),
@@ -113,7 +113,7 @@ internal sealed class AnswerPermitQuestions(
         );
 
     // Each question has its own commit, which takes the note along.
-    private async Task<Results<Ok<PermitTally>, ProblemHttpResult>> Each(
+    private async Task<Outcome<PermitTally>> Each(
         IReadOnlyList<string> ids,
         Refusal? fault,
         PermitNoteKind kind,
@@ -123,7 +123,7 @@ internal sealed class AnswerPermitQuestions(
     )
     {
         if ((fault ?? PermitTally.Fault(ids)) is { } why)
-            return why.ToProblem();
+            return why;
         var (firms, chosen) = (PermitItem.FirmsOf(ids), ids.ToHashSet());
         var notes = await PermitNotes.Read(db, firms, ct);
         List<PermitQuestion> all = [.. await reports.Gaps(firms, ct), .. await unpermitted.Of(firms, ct)];
@@ -137,13 +137,13 @@ internal sealed class AnswerPermitQuestions(
             }
         );
         if (open.Count == 0)
-            return PermitTally.Nothing.ToProblem();
+            return PermitTally.Nothing;
         foreach (var question in open)
         {
             await commit(question, notes.Add(question, kind, remark));
             db.ChangeTracker.Clear();
         }
         live.Raise("permits");
-        return TypedResults.Ok(new PermitTally(open.Count, chosen.Count - open.Count));
+        return new PermitTally(open.Count, chosen.Count - open.Count);
     }
 }

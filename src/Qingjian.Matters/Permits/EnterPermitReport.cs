@@ -23,32 +23,25 @@ internal static class EnterPermitReport
 
     private static Refusal Stale => Refusal.Of("permit-report-changed", "这份报告刚被更改或者删除，请刷新后再办。");
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Save(
-        string id,
-        Request request,
-        MattersDb db,
-        ISources sources,
-        ReportLines reader,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("permits")]
+    public static async Task<Refusal?> Save(string id, Request request, MattersDb db, ISources sources, ReportLines reader, CancellationToken ct)
     {
         if (await sources.Enterprise(id, ct) is not { } firm)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (
             !PermitPeriod.OfReport(request.Period, request.SubmittedOn, db.Today).Try(out var period, out var why)
             || !Read(request, firm, await sources.OutletsOf(firm.Id, ct), period, reader).Try(out var lines, out why)
         )
-            return why.ToProblem();
+            return why;
         await db.ClaimUnique(["permit report", firm.Id, period.Name], ct);
         if (request.Replaces != period.Name && await Stored(db, firm.Id, period.Name).AnyAsync(ct))
-            return Refusal.OfField("permit-report-twice", "period", $"{period.Name}的报告已经录入，请打开它更正。").ToProblem();
+            return Refusal.OfField("permit-report-twice", "period", $"{period.Name}的报告已经录入，请打开它更正。");
         var before = request.Replaces is null ? [] : await Stored(db, firm.Id, request.Replaces).ToListAsync(ct);
         if (request.Replaces is not null && ReportedAmount.Stamp(before) != request.Stamp)
-            return Stale.ToProblem(409);
+            return Stale.WithStatus(409);
         var reason = request.Replaces is null ? null : UserInput.Text(request.Reason);
         if (reason?.Length is 0 or > 500)
-            return Refusal.OfField("permit-report-reason", "reason", "请写明更正理由，不超过500字。").ToProblem();
+            return Refusal.OfField("permit-report-reason", "reason", "请写明更正理由，不超过500字。");
         List<string> changed = [];
         foreach (var old in before)
             if (!lines.Remove(old.Key(), out var line))
@@ -65,33 +58,25 @@ internal static class EnterPermitReport
         db.AddRange(lines.Values);
         var title = $"{(reason is null ? "录入" : "更正")}{period.Name}执行报告{string.Concat(changed.Take(5))}{(changed.Count > 5 ? "等" : "")}";
         await db.Commit(new AuditRecord("permit.report", "permit", firm.Id, $"{firm.Name}：{title}") { Reason = reason }, ct);
-        live.Raise("permits");
-        return TypedResults.NoContent();
+        return null;
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(
-        string id,
-        Removal request,
-        MattersDb db,
-        ISources sources,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("permits")]
+    public static async Task<Refusal?> Remove(string id, Removal request, MattersDb db, ISources sources, CancellationToken ct)
     {
         if (await sources.Enterprise(id, ct) is not { } firm)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var lines = await Stored(db, firm.Id, request.Period).ToListAsync(ct);
         if (lines.Count == 0 || ReportedAmount.Stamp(lines) != request.Stamp)
-            return Stale.ToProblem(409);
+            return Stale.WithStatus(409);
         db.RemoveRange(lines);
         await db.Commit(
             new AuditRecord("permit.report-remove", "permit", firm.Id, $"{firm.Name}：删除{request.Period}执行报告") { Reason = request.Reason.Trim() },
             ct
         );
-        live.Raise("permits");
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static IQueryable<ReportedAmount> Stored(MattersDb db, string firm, string period) =>

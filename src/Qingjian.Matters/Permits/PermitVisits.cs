@@ -17,7 +17,7 @@ internal static class PermitVisits
 
     internal sealed record Request(string TaskId, long Version, bool Included);
 
-    public static async Task<Results<Ok<Checklist>, ProblemHttpResult>> Show(
+    public static async Task<Outcome<Checklist>> Show(
         string id,
         MattersDb db,
         ISources sources,
@@ -26,15 +26,14 @@ internal static class PermitVisits
     )
     {
         if (await sources.Enterprise(id, ct) is not { } firm)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var items = (await checklist.Extend(null, firm.Id, ct))?.Items ?? [];
         var tasks = await db
             .Tasks.AsNoTracking()
             .Where(task => task.EnterpriseId == firm.Id && Planned.Contains(task.State))
             .OrderBy(task => task.InitiatedAt)
             .ToListAsync(ct);
-        return TypedResults.Ok(
-            new Checklist(
+        return new Checklist(
                 [
                     .. items.Select(item => new Question(
                         item.Id,
@@ -53,11 +52,10 @@ internal static class PermitVisits
                     task.DrawId is not null,
                     task.Version
                 ))
-            )
-        );
+            );
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Include(
+    public static async Task<Refusal?> Include(
         string id,
         Request request,
         MattersDb db,
@@ -71,14 +69,14 @@ internal static class PermitVisits
             || await db.Tasks.FirstOrDefaultAsync(each => each.Id == request.TaskId && each.EnterpriseId == firm.Id, ct) is not { } task
             || !task.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal)
         )
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!Planned.Contains(task.State))
-            return Refusal.Of("permit-visit-begun", "这次检查已经开始或者结束，清单不再改变；请另行派发检查。").ToProblem();
+            return Refusal.Of("permit-visit-begun", "这次检查已经开始或者结束，清单不再改变；请另行派发检查。");
         if (task.DrawId is not null)
-            return Refusal.Of("permit-visit-drawn", "双随机抽查的事项在抽取时已经确定；请另行发起任务。").ToProblem();
+            return Refusal.Of("permit-visit-drawn", "双随机抽查的事项在抽取时已经确定；请另行发起任务。");
         db.ExpectVersion(task, request.Version);
         task.Matters = [.. request.Included ? task.Matters.Union([IPermitChecklist.Matter]) : task.Matters.Except([IPermitChecklist.Matter])];
         await workflow.Commit(task, workflow.BeginChange(task, "permit-checklist", request.Included ? "并入按证检查清单" : "取消按证检查清单", ct));
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -21,7 +21,7 @@ internal static class ShowPermit
 
     internal sealed record Comparison(IReadOnlyList<Period> Periods, decimal TolerancePercent, decimal LeastGapTonnes, decimal EnoughValidPercent);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Duties(
+    public static async Task<Outcome<View>> Duties(
         string id,
         MattersDb db,
         ISources sources,
@@ -32,7 +32,7 @@ internal static class ShowPermit
     )
     {
         if (await sources.Enterprise(id, ct) is not { } firm || await files.Of(firm.Id, ct) is not [var file])
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var rules = law.Duties.On(db.Today).Body;
         var duties = (await calendar.Of(firm.Id, ct)).ConvertAll(each => new Obligation(
             each.Duty.Key,
@@ -42,11 +42,11 @@ internal static class ShowPermit
             rules.ArticleOf(each.Duty.Kind),
             each.Dues.ConvertAll(due => ListPermitDues.RowOf(due, db.Today))
         ));
-        return TypedResults.Ok(new View(firm.Id, firm.Name, file.Number, file.Level, file.ValidTo, db.Today, duties));
+        return new View(firm.Id, firm.Name, file.Number, file.Level, file.ValidTo, db.Today, duties);
     }
 
     /// <summary>The quarters of a year that have begun, and each other period that has a report.</summary>
-    public static async Task<Results<Ok<Comparison>, ProblemHttpResult>> Reports(
+    public static async Task<Outcome<Comparison>> Reports(
         string id,
         int? year,
         MattersDb db,
@@ -57,7 +57,7 @@ internal static class ShowPermit
     )
     {
         if (await sources.Enterprise(id, ct) is not { } firm)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var shown = Math.Clamp(year ?? db.Today.Year, 2000, db.Today.Year);
         var reported = (await db.Set<ReportedAmount>().AsNoTracking().Where(line => line.EnterpriseId == firm.Id && line.Year == shown).ToListAsync(ct))
             .OrderBy(line => line.Place + line.Factor, StringComparer.Ordinal)
@@ -85,6 +85,6 @@ internal static class ShowPermit
             );
         }
         var rule = law.Checks.On(new(shown, 12, 31)).Body;
-        return TypedResults.Ok(new Comparison(periods, rule.TolerancePercent, rule.LeastGapTonnes, rule.EnoughValidPercent));
+        return new Comparison(periods, rule.TolerancePercent, rule.LeastGapTonnes, rule.EnoughValidPercent);
     }
 }

@@ -5,10 +5,11 @@ internal static class TakeBackPermitNotes
 {
     internal sealed record Request(IReadOnlyList<string> Ids, [FormField("理由", MaxLength = 500)] string Reason);
 
-    public static async Task<Results<Ok<PermitTally>, ProblemHttpResult>> Handle(Request request, MattersDb db, LiveSignals live, CancellationToken ct)
+    [Signals("permits", "inbox")]
+    public static async Task<Outcome<PermitTally>> Handle(Request request, MattersDb db, CancellationToken ct)
     {
         if ((FormFields.Validate(request) ?? PermitTally.Fault(request.Ids)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var notes = await PermitNotes.Read(db, PermitItem.FirmsOf(request.Ids), ct);
         var ids = request.Ids.Distinct().ToList();
         var last = ids.Select(id =>
@@ -18,7 +19,7 @@ internal static class TakeBackPermitNotes
             .OfType<PermitNote>()
             .ToList();
         if (last.Count == 0)
-            return PermitTally.Nothing.ToProblem();
+            return PermitTally.Nothing;
         foreach (var note in last)
             db.Attach(note).Entity.TakenBackAt = db.Now;
         await db.CommitAll(
@@ -28,8 +29,6 @@ internal static class TakeBackPermitNotes
             ],
             ct
         );
-        live.Raise("permits");
-        live.Raise("inbox");
-        return TypedResults.Ok(new PermitTally(last.Count, ids.Count - last.Count));
+        return new PermitTally(last.Count, ids.Count - last.Count);
     }
 }

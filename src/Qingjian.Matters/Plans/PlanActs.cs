@@ -38,7 +38,7 @@ internal static class DraftPlan
         plans.MapGet("/{id}/industries", CountIndustries).Requires(Permission.ReadCases).WithSummary("检查计划按行业的进度");
     }
 
-    private static async Task<Results<Ok<Drafted>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Drafted>> Handle(
         Request request,
         MattersDb db,
         ISources sources,
@@ -53,12 +53,12 @@ internal static class DraftPlan
     {
         var today = db.Today;
         if (request.Year < today.Year || request.Year > today.Year + 1)
-            return Refusal.OfField("plan-year", "year", $"只能编制{today.Year}年和{today.Year + 1}年的计划。").ToProblem();
+            return Refusal.OfField("plan-year", "year", $"只能编制{today.Year}年和{today.Year + 1}年的计划。");
         if (
             await db.Set<YearPlan>()
                 .AnyAsync(plan => plan.Year == request.Year && plan.State != PlanState.Dropped && plan.Division == db.Caller.DivisionCode, ct)
         )
-            return Refusal.OfField("plan-known", "year", $"{request.Year}年已经有计划，要重做的请先废止。").ToProblem();
+            return Refusal.OfField("plan-known", "year", $"{request.Year}年已经有计划，要重做的请先废止。");
         var (keyUnits, listed) = (await sources.KeyUnits(ct), await listings.Today(ct));
         var working = (await sources.AllEnterprises(ct))
             .Where(firm => firm.State == EnterpriseState.Operating)
@@ -114,22 +114,20 @@ internal static class DraftPlan
             MadeAt = db.Now,
         };
         await workflow.Commit(plan, workflow.BeginCreate(plan, "draft", $"编制{request.Year}年现场检查计划", ct));
-        return TypedResults.Ok(new Drafted(plan.Id));
+        return new Drafted(plan.Id);
     }
 
-    private static async Task<Results<Ok<List<Progress>>, ProblemHttpResult>> Count(string id, MattersDb db, CancellationToken ct) =>
+    private static async Task<Outcome<List<Progress>>> Count(string id, MattersDb db, CancellationToken ct) =>
         await PlannedVisits.Of(db, id, ct) is { } made
-            ? TypedResults.Ok(
-                made.Plan.Lines.Select(line => new Progress(
+            ? made.Plan.Lines.Select(line => new Progress(
                         line.Division,
                         made.DoneByQuarter(visit => visit.Division.StartsWith(line.Division, StringComparison.Ordinal)),
                         made.SentByQuarter(visit => visit.Division.StartsWith(line.Division, StringComparison.Ordinal))
                     ))
                     .ToList()
-            )
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
-    private static async Task<Results<Ok<List<MatterProgress>>, ProblemHttpResult>> CountIndustries(
+    private static async Task<Outcome<List<MatterProgress>>> CountIndustries(
         string id,
         MattersDb db,
         ISources sources,
@@ -137,21 +135,19 @@ internal static class DraftPlan
     )
     {
         if (await PlannedVisits.Of(db, id, ct) is not { } made)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var firms = made.Visits.Concat(made.Sent).Select(visit => visit.EnterpriseId).OfType<string>().ToList();
         var industries = (await sources.Enterprises(firms, ct)).ToDictionary(firm => firm.Key, firm => firm.Value.Industry);
-        return TypedResults.Ok(
-            made.Plan.Industries.Select(line =>
+        return made.Plan.Industries.Select(line =>
                     Line(made, line, visit => industries.GetValueOrDefault(visit.EnterpriseId ?? "", "").StartsWith(line.Code, StringComparison.Ordinal))
                 )
-                .ToList()
-        );
+                .ToList();
     }
 
-    private static async Task<Results<Ok<List<MatterProgress>>, ProblemHttpResult>> CountMatters(string id, MattersDb db, CancellationToken ct) =>
+    private static async Task<Outcome<List<MatterProgress>>> CountMatters(string id, MattersDb db, CancellationToken ct) =>
         await PlannedVisits.Of(db, id, ct) is { } made
-            ? TypedResults.Ok(made.Plan.Matters.Select(line => Line(made, line, visit => visit.Matters.Contains(line.Code))).ToList())
-            : Problems.NotFound();
+            ? made.Plan.Matters.Select(line => Line(made, line, visit => visit.Matters.Contains(line.Code))).ToList()
+            : Refusal.NotFound;
 
     private static MatterProgress Line(PlannedVisits made, PlannedMatter line, Func<PlannedVisits.Made, bool> meets) =>
         new(line.Code, made.DoneByQuarter(meets), made.SentByQuarter(meets));

@@ -20,27 +20,27 @@ internal static class AddRecording
         db.Set<Recording>().AsNoTracking().FirstOrDefaultAsync(file => file.InspectionId == record && file.Sha256 == sha256 && file.WithdrawnFor == null, ct);
 
     // Joining gigabytes may outlast the patience of a proxy: it is never cancelled, and whoever asks again finds it done.
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, FileParts parts, FileStore files)
+    private static async Task<Outcome<Answer>> Handle(string id, Request request, MattersDb db, FileParts parts, FileStore files)
     {
         var ct = CancellationToken.None;
         if (await db.Record(id, ct) is not { } record)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (record.NothingBeside(db.Caller) is { } closed)
-            return closed.ToProblem();
+            return closed;
         if (SendRecordingPart.UploadOf(id, db.Caller, request.Sha256) is not { } upload || request.Parts is < 1 or > SendRecordingPart.MaxParts)
-            return SendRecordingPart.Misnamed.ToProblem();
+            return SendRecordingPart.Misnamed;
         if (await Same(db, id, request.Sha256, ct) is { } before)
-            return TypedResults.Ok(new Answer(before.Id));
+            return new Answer(before.Id);
         if (Enumerable.Range(0, request.Parts).Except(parts.Have(upload)).Any())
-            return PartsMissing.ToProblem();
+            return PartsMissing;
 
         var joined = await Join(parts.Open(upload, request.Parts), request, record.Division, files);
         if (await Same(db, id, request.Sha256, ct) is { } meanwhile)
-            return TypedResults.Ok(new Answer(meanwhile.Id));
+            return new Answer(meanwhile.Id);
         if (!joined.Try(out var file, out var why) || !files.Examine(file).Try(out var facts, out why) || !FormOf(file, facts).Try(out var form, out why))
         {
             parts.Forget(upload);
-            return why.ToProblem();
+            return why;
         }
         var recording = Of(record, request.Kind, file, facts, form, db);
         db.Add(recording);
@@ -51,7 +51,7 @@ internal static class AddRecording
             ct
         );
         parts.Forget(upload);
-        return TypedResults.Ok(new Answer(recording.Id));
+        return new Answer(recording.Id);
     }
 
     private static async Task<Outcome<StoredFile>> Join(Stream parts, Request request, string division, FileStore files)

@@ -13,14 +13,14 @@ internal static class DescribeRecording
     public static void Map(RouteGroupBuilder beside) =>
         beside.MapPost("/{recording}/describe", Handle).Requires(Permission.Inspect).WithSummary("填写音像记录的说明");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, string recording, Request request, MattersDb db, CancellationToken ct)
+    private static async Task<Refusal?> Handle(string id, string recording, Request request, MattersDb db, CancellationToken ct)
     {
         var file = await db.Set<Recording>().FirstOrDefaultAsync(each => each.Id == recording && each.InspectionId == id && each.WithdrawnFor == null, ct);
         if (file is null || await db.Record(id, ct) is not { } record)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var typed = request with { Device = UserInput.Optional(request.Device), Place = UserInput.Optional(request.Place) };
         if ((record.NothingBeside(db.Caller) ?? FormFields.Validate(typed) ?? Wrong(file, typed)) is { } why)
-            return why.ToProblem();
+            return why;
         db.ExpectVersion(file, request.Version);
         if (typed.StartedAt is not null)
             (file.StartedAt, file.StartFrom) = (typed.StartedAt, RecordingSource.Typed);
@@ -31,7 +31,7 @@ internal static class DescribeRecording
             new AuditRecord("inspection.recording-typed", "inspection", id, $"笔录 {record.Number} 补填音像文件 {file.Name}").AddEvidence("evidence.add", file),
             ct
         );
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Refusal? Wrong(Recording file, Request typed) =>

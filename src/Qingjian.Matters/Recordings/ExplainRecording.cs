@@ -7,12 +7,12 @@ internal static class ExplainRecording
 
     public static void Map(RouteGroupBuilder beside) => beside.MapPost("/notes", Handle).Requires(Permission.Inspect).WithSummary("说明未摄录或音像与笔录不符的原因");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, CancellationToken ct)
+    private static async Task<Refusal?> Handle(string id, Request request, MattersDb db, CancellationToken ct)
     {
         if (await db.Record(id, ct) is not { } record)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if ((record.NothingBeside(db.Caller) ?? FormFields.Validate(request)) is { } why)
-            return why.ToProblem();
+            return why;
         var note = new RecordingNote
         {
             Id = NewId.Make(),
@@ -25,6 +25,6 @@ internal static class ExplainRecording
         db.Add(note);
         var audit = new AuditRecord("inspection.recording-note", "inspection", id, $"笔录 {record.Number} 说明音像记录情况") { Reason = note.Reason };
         await db.Commit(audit.AddEvidence("evidence.add", note), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -84,15 +84,14 @@ internal static class ReadRecordings
 
     public static void Map(RouteGroupBuilder beside) => beside.MapGet("/", Handle).Requires(Permission.ReadClues).WithSummary("笔录的音像记录");
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, RecordingLaw law, CancellationToken ct)
+    private static async Task<Outcome<View>> Handle(string id, MattersDb db, RecordingLaw law, CancellationToken ct)
     {
         if (await db.Record(id, ct) is not { } record)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var files = await db.Set<Recording>().AsNoTracking().Where(file => file.InspectionId == id).ToListAsync(ct);
         var notes = await db.Set<RecordingNote>().AsNoTracking().Where(note => note.InspectionId == id).OrderBy(note => note.At).ToListAsync(ct);
         var rule = law.For(record);
-        return TypedResults.Ok(
-            new View(
+        return new View(
                 RecordsWithFiles.StateOf(record, files, notes),
                 record.StartedAt,
                 record.EndedAt,
@@ -105,7 +104,6 @@ internal static class ReadRecordings
                 rule.Body,
                 rule.Document,
                 rule.Trust
-            )
-        );
+            );
     }
 }

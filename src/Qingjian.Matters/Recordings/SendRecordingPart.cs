@@ -26,18 +26,18 @@ internal static class SendRecordingPart
             ? Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"recording {record} {caller.PersonId} {sha256}")))
             : null;
 
-    private static async Task<Results<Ok<PartsHere>, ProblemHttpResult>> Look(string id, string sha256, MattersDb db, FileParts parts, CancellationToken ct)
+    private static async Task<Outcome<PartsHere>> Look(string id, string sha256, MattersDb db, FileParts parts, CancellationToken ct)
     {
         if (await db.Record(id, ct) is not { } record)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (record.NothingBeside(db.Caller) is { } why)
-            return why.ToProblem();
+            return why;
         return UploadOf(id, db.Caller, sha256) is { } upload
-            ? TypedResults.Ok(new PartsHere(PartSize, parts.Have(upload), await AddRecording.Same(db, id, sha256, ct) is not null))
-            : Misnamed.ToProblem();
+            ? new PartsHere(PartSize, parts.Have(upload), await AddRecording.Same(db, id, sha256, ct) is not null)
+            : Misnamed;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Put(
+    private static async Task<Refusal?> Put(
         string id,
         string sha256,
         int index,
@@ -48,16 +48,16 @@ internal static class SendRecordingPart
     )
     {
         if (await db.Record(id, ct) is not { } record)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (record.NothingBeside(db.Caller) is { } why)
-            return why.ToProblem();
+            return why;
         if (UploadOf(id, db.Caller, sha256) is not { } upload || index is < 0 or >= MaxParts)
-            return Misnamed.ToProblem();
+            return Misnamed;
         var bytes = new byte[PartSize + 1];
         var read = await request.Body.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, ct);
         if (read is 0 or > PartSize)
-            return Refusal.Of("recording-part-size", "分段是空的，或者超过 4 MB。请刷新页面，重新选择文件。").ToProblem();
+            return Refusal.Of("recording-part-size", "分段是空的，或者超过 4 MB。请刷新页面，重新选择文件。");
         await parts.Put(upload, index, bytes.AsMemory(0, read), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -7,17 +7,17 @@ internal static class WithdrawRecording
 
     public static void Map(RouteGroupBuilder beside) => beside.MapPost("/{recording}/withdraw", Handle).Requires(Permission.Inspect).WithSummary("撤回音像记录");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, string recording, Request request, MattersDb db, CancellationToken ct)
+    private static async Task<Refusal?> Handle(string id, string recording, Request request, MattersDb db, CancellationToken ct)
     {
         var file = await db.Set<Recording>().FirstOrDefaultAsync(each => each.Id == recording && each.InspectionId == id && each.WithdrawnFor == null, ct);
         if (file is null || await db.Record(id, ct) is not { } record)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if ((record.NothingBeside(db.Caller) ?? FormFields.Validate(request)) is { } why)
-            return why.ToProblem();
+            return why;
         db.ExpectVersion(file, request.Version);
         file.WithdrawnFor = request.Reason.Trim();
         var audit = new AuditRecord("inspection.recording-out", "inspection", id, $"笔录 {record.Number} 撤下音像文件 {file.Name}") { Reason = file.WithdrawnFor };
         await db.Commit(audit.AddEvidence("evidence.add", file), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

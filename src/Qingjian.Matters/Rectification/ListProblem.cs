@@ -52,25 +52,14 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
         };
     }
 
-    private static async Task<Results<Ok<Listed>, ProblemHttpResult>> Handle(
-        Request request,
-        MattersDb db,
-        ISources sources,
-        IDivisions divisions,
-        ListProblem list,
-        ProblemRules rules,
-        Workflow<Problem> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Listed>> Handle([Validated] Request request, MattersDb db, ISources sources, IDivisions divisions, ListProblem list, ProblemRules rules, Workflow<Problem> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request, db.Today) is { } fault)
-            return fault.ToProblem();
         var firm = string.IsNullOrEmpty(request.EnterpriseId) ? null : await sources.Enterprise(request.EnterpriseId, ct);
         if (!string.IsNullOrEmpty(request.EnterpriseId) && firm is null)
-            return Refusal.OfField("problem-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。").ToProblem();
+            return Refusal.OfField("problem-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
         var (division, target) = (firm?.Division ?? request.Division ?? "", firm is null ? UserInput.Text(request.Target) : null);
         if (db.CheckNow(rules.All, new(target, division, request.Matter, request.Place, request.FoundOn)) is { } broken)
-            return broken.ToProblem();
+            return broken;
         var place = UserInput.Text(request.Place) is { Length: > 0 } typed ? typed : firm?.Address ?? divisions.NameOf(division);
         var problem = await list.Make(
             new(request.Source, division, firm?.Id, firm?.Name ?? target!, place, request.Matter.Trim(), request.FoundOn ?? db.Today)
@@ -80,6 +69,6 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
             ct
         );
         await workflow.Commit(problem, workflow.BeginCreate(problem, "list", "列入问题清单", ct));
-        return TypedResults.Ok(new Listed(problem.Id, problem.Number));
+        return new Listed(problem.Id, problem.Number);
     }
 }

@@ -12,15 +12,15 @@ internal static class OwnPapers
         problems.MapGet("/{id}/papers/{paper}", Open).Requires(Permission.ReadOrders).WithSummary("下载问题的一份文书");
     }
 
-    private static async Task<Results<Ok<List<PaperLink>>, ProblemHttpResult>> List(string id, MattersDb db, CancellationToken ct) =>
+    private static async Task<Outcome<List<PaperLink>>> List(string id, MattersDb db, CancellationToken ct) =>
         await db.Set<Problem>().AnyAsync(each => each.Id == id, ct)
-            ? TypedResults.Ok((await db.Papers(id, ct)).Where(each => Addressed.Contains(each.Code)).ToList())
-            : Problems.NotFound();
+            ? (await db.Papers(id, ct)).Where(each => Addressed.Contains(each.Code)).ToList()
+            : Refusal.NotFound;
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Open(string id, string paper, MattersDb db, CancellationToken ct) =>
+    private static async Task<Outcome<FileContentHttpResult>> Open(string id, string paper, MattersDb db, CancellationToken ct) =>
         await db.Set<Problem>().AnyAsync(each => each.Id == id, ct)
         && await db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == paper && each.OwnerId == id && Addressed.Contains(each.Code), ct)
             is { } found
             ? await ReadPaper.AsSent(db, found, ct)
-            : Problems.NotFound();
+            : Refusal.NotFound;
 }

@@ -5,7 +5,7 @@ internal static class ProblemPhotos
 {
     public static void Map(RouteGroupBuilder problems) => problems.MapGet("/{id}/photos/{file}", Open).Requires(Permission.ReadOrders).WithSummary("下载问题的照片");
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Open(
+    private static async Task<Outcome<FileStreamHttpResult>> Open(
         string id,
         string file,
         MattersDb db,
@@ -16,7 +16,7 @@ internal static class ProblemPhotos
     {
         var problem = await db.Set<Problem>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct);
         if (problem is null || !problem.BeforeIds.Concat(problem.AfterIds).Contains(file))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         return await files.ShowNamed(file, http, ct);
     }
 }

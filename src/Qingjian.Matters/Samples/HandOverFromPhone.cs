@@ -17,14 +17,12 @@ internal sealed class HandOverFromPhone : EntityAction<FieldSample, SampleHandov
 
     public override Task<Refusal?> Execute(FieldSample entity, SampleHandover request, UnitOfWork work) => Task.FromResult(HandOverSample.Enter(entity, request, work));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, MattersDb db, Workflow<FieldSample> workflow, CancellationToken ct)
+    private static async Task<Refusal?> Handle([Validated] Request request, MattersDb db, Workflow<FieldSample> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var code = BottleCode.Of(request.Bottle);
         var bearers = await db.Set<FieldSample>().Where(sample => sample.Bottle == code).OrderByDescending(sample => sample.TakenAt).ToListAsync(ct);
         if (bearers.Exists(sample => sample.Handovers.Any(handover => handover.Key == request.Key)))
-            return TypedResults.NoContent();
+            return null;
         // A code may have been used before: meant is the bottle that was on its way at that time, a void one last.
         var meant = bearers
             .Where(sample => !request.At.Precedes(sample.TakenAt) && sample.Receipt?.At.Precedes(request.At) != true)
@@ -38,8 +36,8 @@ internal sealed class HandOverFromPhone : EntityAction<FieldSample, SampleHandov
                         $"这个瓶号的样品采于 {latest.TakenAt.InWords()}，交接时间不在采样和实验室接收之间。请核对瓶号和时间；是新采的样品，笔录封存后会再试。"
                     )
                     : Refusal.OfField("sample-unknown", "bottle", "管辖范围内还没有这个瓶号的样品。笔录封存后会再试；已经封存的，请核对瓶号。")
-            ).ToProblem();
+            );
         var handover = new SampleHandover(request.Key, UserInput.Line(request.To), request.At, UserInput.Text(request.Note), db.Caller.Name, db.Now);
-        return await workflow.Run<HandOverFromPhone, SampleHandover>(meant, handover, ct) is { } why ? why.ToProblem() : TypedResults.NoContent();
+        return await workflow.Run<HandOverFromPhone, SampleHandover>(meant, handover, ct);
     }
 }

@@ -59,7 +59,7 @@ internal static class ListSamples
         return TypedResults.Ok(await bearers.Take(MaxOfOneBottle).Select(Definition.View).ToListAsync(ct));
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Show(
+    private static async Task<Outcome<FileStreamHttpResult>> Show(
         string id,
         string file,
         MattersDb db,
@@ -69,5 +69,5 @@ internal static class ListSamples
     ) =>
         await db.Set<FieldSample>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } sample && sample.Files().Any(each => each.Id == file)
             ? await files.ShowNamed(file, http, ct)
-            : Problems.NotFound();
+            : Refusal.NotFound;
 }

@@ -74,10 +74,10 @@ internal sealed class RecordSheets(MattersDb db, IAgencies agencies, PublicSite 
         return record;
     }
 
-    private static async Task<Results<Ok<List<string>>, ProblemHttpResult>> Names(string id, MattersDb db, RecordSheets sheets, CancellationToken ct) =>
-        await Find(id, db, ct) is { } record ? TypedResults.Ok((await sheets.Of(record, ct)).Select(sheet => sheet.Name).ToList()) : Problems.NotFound();
+    private static async Task<Outcome<List<string>>> Names(string id, MattersDb db, RecordSheets sheets, CancellationToken ct) =>
+        await Find(id, db, ct) is { } record ? (await sheets.Of(record, ct)).Select(sheet => sheet.Name).ToList() : Refusal.NotFound;
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(
+    private static async Task<Outcome<FileContentHttpResult>> Download(
         string id,
         int at,
         MattersDb db,
@@ -87,7 +87,7 @@ internal sealed class RecordSheets(MattersDb db, IAgencies agencies, PublicSite 
     )
     {
         if (await Find(id, db, ct) is not { } record || (await sheets.Of(record, ct)).ElementAtOrDefault(at) is not { } sheet)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         await auditTrail.Record(new AuditRecord("inspection.print", "inspection", id, $"下载{sheet.Content.Title} {record.Number}"), ct);
         return TypedResults.File(sheets.Docx(record, sheet), ReadPaper.DocxType, $"{record.Number} {sheet.Name}.docx");
     }

@@ -12,15 +12,15 @@ internal static class ClueFromHit
     /// <param name="Blocked">Why no clue can be made of it now; null when one can.</param>
     internal sealed record OfHit(IReadOnlyList<ModelClue> Clues, string? Blocked);
 
-    public static async Task<Results<Ok<OfHit>, ProblemHttpResult>> Read(string id, MattersDb db, IModelHits hits, ModelClues clues, CancellationToken ct)
+    public static async Task<Outcome<OfHit>> Read(string id, MattersDb db, IModelHits hits, ModelClues clues, CancellationToken ct)
     {
         if (await hits.Find(id, ct) is not { } hit)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var known = await CluesOf(hit, db, clues, ct);
-        return TypedResults.Ok(new OfHit(known, Guard(hit, known)?.Message));
+        return new OfHit(known, Guard(hit, known)?.Message);
     }
 
-    public static async Task<Results<Ok<RegisterClue.Answer>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<RegisterClue.Answer>> Handle(
         string id,
         Request request,
         MattersDb db,
@@ -32,9 +32,9 @@ internal static class ClueFromHit
     )
     {
         if (await hits.Find(id, ct) is not { } hit)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if ((Guard(hit, await CluesOf(hit, db, clues, ct)) ?? FormFields.Validate(request)) is { } why)
-            return why.ToProblem();
+            return why;
         var what = await Raised.From(sources, hit.Hit.EnterpriseId, hit.OutletId, hit.Division, ct);
         var clue = await entry.Make(
             what with
@@ -54,10 +54,10 @@ internal static class ClueFromHit
         if (Guard(hit, await CluesOf(hit, db, clues, ct)) is { } meanwhile)
         {
             await db.DiscardChanges();
-            return meanwhile.ToProblem();
+            return meanwhile;
         }
         await entry.Keep(clue, ct);
-        return TypedResults.Ok(new RegisterClue.Answer(clue.Id, clue.Number));
+        return new RegisterClue.Answer(clue.Id, clue.Number);
     }
 
     private static async Task<List<ModelClue>> CluesOf(ToldHit hit, MattersDb db, ModelClues clues, CancellationToken ct) =>

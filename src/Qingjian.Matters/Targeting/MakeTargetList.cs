@@ -13,7 +13,7 @@ internal static class MakeTargetList
 
     internal sealed record Made(string Id);
 
-    public static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Made>> Handle(
         Request request,
         MattersDb db,
         RankTargets rank,
@@ -26,14 +26,14 @@ internal static class MakeTargetList
     {
         var (division, today) = (string.IsNullOrEmpty(request.Division) ? db.Caller.DivisionCode : request.Division, db.Today);
         if (request.Size is < Min or > Max)
-            return Refusal.OfField("target-size", "size", $"一份名单应有{Min}至{Max}家，请改正。").ToProblem();
+            return Refusal.OfField("target-size", "size", $"一份名单应有{Min}至{Max}家，请改正。");
         if (divisions.Find(division) is null || !DivisionScope.Prefix(division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.Of("target-area", "请在页面上方选择本岗位管辖范围内的地区。").ToProblem();
+            return Refusal.Of("target-area", "请在页面上方选择本岗位管辖范围内的地区。");
         // Nobody draws again and again until he likes the lot: the list before has to be voided, with a reason that stays.
         if (await db.Set<TargetList>().FirstOrDefaultAsync(each => each.Division == division && each.State == TargetListState.Made, ct) is { } open)
-            return Refusal.Of("target-list-open", $"{open.Number}还没有下达。请先下达或者作废，再生成下一份。").ToProblem();
+            return Refusal.Of("target-list-open", $"{open.Number}还没有下达。请先下达或者作废，再生成下一份。");
         if ((await rank.In(division, ct)).FindAll(target => target.Hold is null) is not { Count: > 0 } free)
-            return Refusal.Of("target-none", "现在没有可以列入名单的企业：都已有任务或者线索、近期已检查、免于现场检查，或者达到了频次上限。").ToProblem();
+            return Refusal.Of("target-none", "现在没有可以列入名单的企业：都已有任务或者线索、近期已检查、免于现场检查，或者达到了频次上限。");
 
         var (size, bureau) = (Math.Min(request.Size, free.Count), await officers.OrganisationFor(division, OrganisationKind.Bureau, ct));
         var series = bureau?.Division ?? division;
@@ -52,7 +52,7 @@ internal static class MakeTargetList
         if (await db.Set<TargetList>().AnyAsync(each => each.Division == division && each.State == TargetListState.Made, ct))
         {
             await db.DiscardChanges();
-            return Problems.ChangedByOther();
+            return Refusal.ChangedByOther;
         }
         var pool = new TargetPool { Id = list.Id, Members = [.. free.Select(target => target.Firm.Id).Order(StringComparer.Ordinal)] };
         var drawn = list.Lot(pool.Members).ToHashSet();
@@ -75,6 +75,6 @@ internal static class MakeTargetList
         );
         var title = $"从{free.Count}家中随机抽取{list.ByLot}家，按排序选取{size - list.ByLot}家";
         await workflow.Commit(list, workflow.BeginCreate(list, "make", title, ct).AddEvidenceDetail(new { list.Seed, drawn }));
-        return TypedResults.Ok(new Made(list.Id));
+        return new Made(list.Id);
     }
 }

@@ -54,10 +54,10 @@ internal static class ReadTargetLists
         lists.MapGet("/{id}/pool", Pool).Requires(Permission.ReadReports).WithSummary("下载检查名单抽取的核验文件");
     }
 
-    private static async Task<Results<Ok<Picked>, ProblemHttpResult>> Picks(string id, MattersDb db, CancellationToken ct)
+    private static async Task<Outcome<Picked>> Picks(string id, MattersDb db, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not var (list, pool))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var picks = await db.Set<TargetPick>()
             .Where(pick => pick.ListId == id)
             .OrderBy(pick => pick.Place)
@@ -76,17 +76,17 @@ internal static class ReadTargetLists
             picks.Clear();
         db.LooksAt(picks.Select(pick => pick.Task?.Id).OfType<string>());
         var drawn = await AllOf(id, db).Where(pick => pick.Way == PickWay.Lot).Select(pick => pick.EnterpriseId).ToHashSetAsync(ct);
-        return TypedResults.Ok(new Picked(picks, pool.Members.Count, drawn.SetEquals(list.Lot(pool.Members)), list.Size - picks.Count));
+        return new Picked(picks, pool.Members.Count, drawn.SetEquals(list.Lot(pool.Members)), list.Size - picks.Count);
     }
 
     // One line for each enterprise, as it is hashed. Whoever has it can draw the lot again.
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pool(string id, MattersDb db, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> Pool(string id, MattersDb db, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not var (list, pool))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var withheld = db.WithheldVisits().Select(visit => visit.ObjectId);
         if (Undecided(list, db) || await AllOf(id, db).AnyAsync(pick => withheld.Contains(pick.TaskId!), ct))
-            return Refusal.Of("pool-withheld", "名单上的企业还没有查完。在此之前，抽取范围只对负责派发的人员和局领导开放。").ToProblem();
+            return Refusal.Of("pool-withheld", "名单上的企业还没有查完。在此之前，抽取范围只对负责派发的人员和局领导开放。");
         var lines = string.Concat(pool.Members.Select(firm => $"{list.Seed}:{firm}\n"));
         return TypedResults.File(Encoding.UTF8.GetBytes(lines), "text/plain", $"{list.Number}抽取范围.txt");
     }

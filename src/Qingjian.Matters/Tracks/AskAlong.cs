@@ -13,7 +13,7 @@ internal static class AskAlong
     public static void Map(RouteGroupBuilder tasks) =>
         tasks.MapPost("/{id}/ask-along", Handle).Requires(Permission.HandleTasks).WithSummary("申请顺路办理另一项任务");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    private static async Task<Refusal?> Handle(
         string id,
         Request request,
         MattersDb db,
@@ -26,12 +26,12 @@ internal static class AskAlong
         if (problem is not null)
             return problem;
         if (await db.Set<CrewMessage>().AnyAsync(message => message.TaskId == id && message.OtherTaskId == request.OtherTaskId, ct))
-            return TypedResults.NoContent();
+            return null;
         if (await db.Tasks.EvenWithheld().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.OtherTaskId, ct) is not { } other)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var why = Unsent.Contains(other.State)
             ? await line.Keep(task, request, CrewMessageKind.Along, $"申请顺路办理 {other.Number} {other.Target}", other.Id, ct)
             : Refusal.Of("along-taken", $"{other.Number}现在是“{other.State.InChinese()}”，不用再申请。");
-        return why is null ? TypedResults.NoContent() : why.ToProblem();
+        return why;
     }
 }

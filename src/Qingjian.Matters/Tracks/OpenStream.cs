@@ -10,7 +10,7 @@ internal static class OpenStream
     public static void Map(RouteGroupBuilder tasks) =>
         tasks.MapPost("/{id}/stream/open", Handle).Requires(Permission.ReadCases).WithSummary("取得任务的视频地址，留下记录");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Answer>> Handle(
         string id,
         MattersDb db,
         Outing outing,
@@ -23,8 +23,8 @@ internal static class OpenStream
             return problem;
         // Afterwards the same recorder shows another task.
         if (!TaskTime.Out.Contains(task.State) || await db.Set<TaskStream>().FirstOrDefaultAsync(each => each.TaskId == id, ct) is not { } stream)
-            return Refusal.Of("stream-none", "这项任务现在没有现场视频：检查期间由负责派发的人员登记地址。").ToProblem();
+            return Refusal.Of("stream-none", "这项任务现在没有现场视频：检查期间由负责派发的人员登记地址。");
         await workflow.Commit(task, workflow.BeginChange(task, "open-stream", "打开现场视频", ct));
-        return TypedResults.Ok(new Answer(stream.Address));
+        return new Answer(stream.Address);
     }
 }

@@ -62,10 +62,10 @@ internal sealed class Outing(MattersDb db, AuditTrail auditTrail, IShifts shifts
     /// <param name="act">Name of what is tried, for the trail.</param>
     /// <param name="only">The side that may; null for both.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<(FieldTask Task, ProblemHttpResult? Problem)> Enter(string id, string act, OutingSide? only, CancellationToken ct)
+    public async Task<(FieldTask Task, Refusal? Problem)> Enter(string id, string act, OutingSide? only, CancellationToken ct)
     {
         if (await Find(id, ct) is not { } task)
-            return (null!, Problems.NotFound());
+            return (null!, Refusal.NotFound);
         var why = only switch
         {
             OutingSide.Crew => task.NotOfCrew(db.Caller),
@@ -78,6 +78,6 @@ internal sealed class Outing(MattersDb db, AuditTrail auditTrail, IShifts shifts
         };
         if (why is not null)
             await auditTrail.RecordRefusal(new AuditRecord($"task.{act}", "task", id, $"{task.Number} 现场动态"), why.Message, ct);
-        return (task, why?.ToProblem());
+        return (task, why);
     }
 }

@@ -55,12 +55,12 @@ internal static class ReadOuting
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/{id}/outing", Handle).Requires(Permission.ReadClues).WithSummary("任务的外出情况和消息");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, MattersDb db, Outing outing, TrackLaw law, CancellationToken ct)
+    private static async Task<Outcome<Answer>> Handle(string id, MattersDb db, Outing outing, TrackLaw law, CancellationToken ct)
     {
         if (await outing.Find(id, ct) is not { } task)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (await outing.SideOf(task, ct) is not { } side)
-            return TypedResults.Ok(new Answer(null));
+            return new Answer(null);
         var (rules, watches, isOut) = (law.Rules, Outing.Watches(task, db.Caller), TaskTime.Out.Contains(task.State));
         var all = db.Set<CrewMessage>().AsNoTracking().Where(message => message.TaskId == id);
         var messages = await all.OrderByDescending(message => message.ReceivedAt)
@@ -74,8 +74,7 @@ internal static class ReadOuting
             .FirstOrDefaultAsync(ct);
         var left = await all.Where(message => message.Kind == CrewMessageKind.Leaving).MaxAsync(message => (DateTimeOffset?)message.WrittenAt, ct);
         var stream = await db.Set<TaskStream>().AsNoTracking().FirstOrDefaultAsync(each => isOut && each.TaskId == id, ct);
-        return TypedResults.Ok(
-            new Answer(
+        return new Answer(
                 new(
                     side,
                     (await TaskTime.Of(db, task, rules, ct)).Holds(db.Now),
@@ -87,7 +86,6 @@ internal static class ReadOuting
                     await ReadTrack.Seen(db, id, watches, rules).SumAsync(stretch => stretch.Taken, ct),
                     rules.TrackDays
                 )
-            )
-        );
+            );
     }
 }

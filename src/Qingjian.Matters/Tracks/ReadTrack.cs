@@ -24,7 +24,7 @@ internal static class ReadTrack
         return db.Set<TrackStretch>().AsNoTracking().Where(each => each.TaskId == taskId && each.FirstAt >= from && (watches || each.PersonId == me));
     }
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Answer>> Handle(
         string id,
         MattersDb db,
         Outing outing,
@@ -50,6 +50,6 @@ internal static class ReadTrack
         ];
         if (tracks.Count > 0)
             await auditTrail.Record(new AuditRecord("task.look-at-track", "task", id, $"{task.Number} 查看轨迹：{string.Join('、', tracks.Select(each => each.Name))}"), ct);
-        return TypedResults.Ok(new Answer(fence, tracks));
+        return new Answer(fence, tracks);
     }
 }

@@ -22,7 +22,7 @@ internal static class RecordCall
             ? own
             : await officers.OrganisationFor(task.Division, OrganisationKind.Bureau, ct);
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Answer>> Handle(
         string id,
         Request request,
         Outing outing,
@@ -36,13 +36,13 @@ internal static class RecordCall
             return problem;
         var member = task.Crew.Find(each => each.PersonId == request.PersonId);
         if (request.PersonId is not null && member is null)
-            return Refusal.OfField("call-stranger", "personId", "这里只能呼叫这项任务的承办人。").ToProblem();
+            return Refusal.OfField("call-stranger", "personId", "这里只能呼叫这项任务的承办人。");
         var office = member is null ? await OfficeOf(task, officers, ct) : null;
         var (name, phone) = member is null ? (office?.ShortName ?? "单位", office?.Phone) : (member.Name, await officers.PhoneOf(member.PersonId, ct));
         if (string.IsNullOrEmpty(phone))
-            return Refusal.Of("call-no-phone", $"没有登记{name}的电话，请管理员在档案里补上。").ToProblem();
+            return Refusal.Of("call-no-phone", $"没有登记{name}的电话，请管理员在档案里补上。");
         return await line.Keep(task, request, CrewMessageKind.Call, $"呼叫{name}", null, ct) is { } why
-            ? why.ToProblem()
-            : TypedResults.Ok(new Answer(phone));
+            ? why
+            : new Answer(phone);
     }
 }

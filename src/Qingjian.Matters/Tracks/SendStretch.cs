@@ -22,7 +22,7 @@ internal static class SendStretch
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/track", Handle).Requires(Permission.HandleTasks).WithSummary("手机上传一段轨迹");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Answer>> Handle(
         string id,
         Request request,
         MattersDb db,
@@ -34,7 +34,7 @@ internal static class SendStretch
     )
     {
         if ((Outing.Unfit(request.Id) ?? Unfit(request.Points)) is { } unfit)
-            return unfit.ToProblem();
+            return unfit;
         var (task, problem) = await outing.Enter(id, "track", OutingSide.Crew, ct);
         if (problem is not null)
             return problem;
@@ -52,7 +52,7 @@ internal static class SendStretch
         if (points.Count == 0)
             return Took(0);
         if (await mine.Where(stretch => stretch.TaskId == id).SumAsync(stretch => stretch.Taken, ct) + points.Count > MaxOnTask)
-            return Refusal.Of("track-full", $"一项任务每人最多记录{MaxOnTask}个位置，已经记满，请关闭轨迹。").ToProblem();
+            return Refusal.Of("track-full", $"一项任务每人最多记录{MaxOnTask}个位置，已经记满，请关闭轨迹。");
         db.Add(
             new TrackStretch
             {
@@ -79,7 +79,7 @@ internal static class SendStretch
         live.Raise(TracksModule.Topic);
         return Took(points.Count);
 
-        Ok<Answer> Took(int taken) => TypedResults.Ok(new Answer(taken, Math.Max(0, request.Points.Count - taken), !time.Holds(db.Now)));
+        Answer Took(int taken) => new(taken, Math.Max(0, request.Points.Count - taken), !time.Holds(db.Now));
     }
 
     private static Refusal? Unfit(IReadOnlyList<TrackPoint> points) =>

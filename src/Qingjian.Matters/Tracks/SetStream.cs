@@ -14,7 +14,7 @@ internal static class SetStream
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/stream", Handle).Requires(Permission.WatchCrews).WithSummary("设置任务的视频地址");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    private static async Task<Refusal?> Handle(
         string id,
         Request request,
         MattersDb db,
@@ -30,7 +30,7 @@ internal static class SetStream
             return problem;
         var stream = await db.Set<TaskStream>().FirstOrDefaultAsync(each => each.TaskId == id, ct);
         if ((stream?.Version ?? 0) != request.Version)
-            return Problems.ChangedByOther();
+            return Refusal.ChangedByOther;
         var typed = UserInput.Text(request.Address);
         if (typed.Length == 0 && stream is not null)
         {
@@ -38,21 +38,21 @@ internal static class SetStream
             return await Keep("撤下现场视频");
         }
         if (!TaskTime.Out.Contains(task.State))
-            return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，没有人在外检查，不能登记视频。").ToProblem();
+            return Refusal.Of("outing-over", $"任务现在是“{task.State.InChinese()}”，没有人在外检查，不能登记视频。");
         if (FormFields.Validate(request) is { } unfit)
-            return unfit.ToProblem();
+            return unfit;
         if (!Uri.TryCreate(typed, UriKind.Absolute, out var address) || address is not { Scheme: "rtsp" or "http" or "https", UserInfo: "", Host.Length: > 0 })
-            return Refusal.OfField("stream-address", "address", "视频地址应以rtsp://、http://或者https://开头，不带账号和密码。").ToProblem();
+            return Refusal.OfField("stream-address", "address", "视频地址应以rtsp://、http://或者https://开头，不带账号和密码。");
         stream ??= db.Add(new TaskStream { TaskId = id, Address = address.AbsoluteUri }).Entity;
         (stream.Address, stream.State, stream.Fault, stream.Since) = (address.AbsoluteUri, StreamState.Unprobed, "", db.Now);
         stream.Found(await streams.Fault(stream.Address, ct), db.Now);
         return await Keep($"登记现场视频：{stream.Says()}");
 
-        async Task<NoContent> Keep(string line)
+        async Task<Refusal?> Keep(string line)
         {
             await workflow.Commit(task, workflow.BeginChange(task, "stream", line, ct));
             live.Raise(TracksModule.Topic);
-            return TypedResults.NoContent();
+            return null;
         }
     }
 }

@@ -8,12 +8,12 @@ internal static class WriteToCrew
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/messages", Handle).Requires(Permission.ReadCases).WithSummary("指挥中心与现场互发消息");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, Request request, Outing outing, CrewLine line, CancellationToken ct)
+    private static async Task<Refusal?> Handle(string id, Request request, Outing outing, CrewLine line, CancellationToken ct)
     {
         var (task, problem) = await outing.Enter(id, "message", null, ct);
         if (problem is not null)
             return problem;
         var why = FormFields.Validate(request) ?? await line.Keep(task, request, CrewMessageKind.Text, UserInput.Text(request.Text), null, ct);
-        return why is null ? TypedResults.NoContent() : why.ToProblem();
+        return why;
     }
 }

@@ -17,10 +17,10 @@ internal static class DecideEach
     }
 
     /// <summary>Where none could be decided, the answer is the refusal of the first.</summary>
-    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Of(IReadOnlyList<string>? keys, Func<string, Task<Refusal?>> decide)
+    public static async Task<Outcome<Answer>> Of(IReadOnlyList<string>? keys, Func<string, Task<Refusal?>> decide)
     {
         if (keys is not { Count: > 0 and <= Max } || keys.Any(string.IsNullOrEmpty))
-            return Refusal.Of("too-many-things", $"请选择1至{Max}项；更多的请分几次办理。").ToProblem();
+            return Refusal.Of("too-many-things", $"请选择1至{Max}项；更多的请分几次办理。");
         var (done, refused) = (0, new List<(string Key, Refusal Why)>());
         foreach (var key in keys.Distinct())
             if (await decide(key) is { } why)
@@ -28,7 +28,7 @@ internal static class DecideEach
             else
                 done++;
         if (done == 0)
-            return refused[0].Why == Missing ? Problems.NotFound() : refused[0].Why.ToProblem();
-        return TypedResults.Ok(new Answer(done, refused.ConvertAll(each => new Left(each.Key, each.Why.Message))));
+            return refused[0].Why == Missing ? Refusal.NotFound : refused[0].Why;
+        return new Answer(done, refused.ConvertAll(each => new Left(each.Key, each.Why.Message)));
     }
 }

@@ -21,25 +21,25 @@ internal static class FileEndpoints
         files.MapGet("/{id}/about", About).Requires(Permission.SignedIn).WithSummary("文件的名称、大小和摘要");
     }
 
-    private static async Task<Results<Ok<FileView>, ProblemHttpResult>> Save(IFormFile file, FileStore store, CallerContext caller, CancellationToken ct)
+    private static async Task<Outcome<FileView>> Save(IFormFile file, FileStore store, CallerContext caller, CancellationToken ct)
     {
         var who = caller.Current;
         if (who.Together.Count > 0)
-            return Problems.ChooseEnterprise();
+            return Problems.ChooseEnterprise;
         await using var content = file.OpenReadStream();
         var division = who.DivisionCode;
         var saved = await store.Save(content, file.FileName, division, who.EnterpriseId, FileKinds.Max, ct);
-        return saved.Try(out var kept, out var why) ? TypedResults.Ok(FileView.Of(kept)) : why.ToProblem();
+        return saved.Try(out var kept, out var why) ? FileView.Of(kept) : why;
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Open(
+    private static async Task<Outcome<FileStreamHttpResult>> Open(
         string id,
         FileStore store,
         FileReaders readers,
         HttpContext http,
         CancellationToken ct
-    ) => await readers.Find(id, ct) is { } file ? store.Show(file, http) : Problems.NotFound();
+    ) => await readers.Find(id, ct) is { } file ? store.Show(file, http) : Refusal.NotFound;
 
-    private static async Task<Results<Ok<FileView>, ProblemHttpResult>> About(string id, FileReaders readers, CancellationToken ct) =>
-        await readers.Find(id, ct) is { } file ? TypedResults.Ok(FileView.Of(file)) : Problems.NotFound();
+    private static async Task<Outcome<FileView>> About(string id, FileReaders readers, CancellationToken ct) =>
+        await readers.Find(id, ct) is { } file ? FileView.Of(file) : Refusal.NotFound;
 }

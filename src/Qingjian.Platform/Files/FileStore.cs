@@ -204,8 +204,8 @@ public sealed class FileStore
     }
 
     /// <summary>Answers a file that the caller may see through a thing that names it, wherever it was uploaded; the route has checked the thing.</summary>
-    public async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ShowNamed(string id, HttpContext http, CancellationToken ct) =>
-        await FindNamed([id], ct) is [var found] ? Show(found, http) : Core.Http.Problems.NotFound();
+    public async Task<Outcome<FileStreamHttpResult>> ShowNamed(string id, HttpContext http, CancellationToken ct) =>
+        await FindNamed([id], ct) is [var found] ? Show(found, http) : Refusal.NotFound;
 
     // Whatever a file holds, it runs nothing under the address of the house.
     internal FileStreamHttpResult Show(StoredFile file, HttpContext http)

@@ -39,18 +39,15 @@ internal static class CameraSettings
         return TypedResults.Ok(new View(state, now.Networks, now.BufferHours, now.BufferGigabytes, now.ClipGigabytes));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsStore settingsStore, HttpContext http, CancellationToken ct)
+    private static async Task<Refusal?> Set([Validated] Choice choice, SettingsStore settingsStore, HttpContext http, CancellationToken ct)
     {
-        if (FormFields.Validate(choice) is { } fault)
-            return fault.ToProblem();
         var parts = choice.Networks.Split([',', '，', '、', ';', '；', ' ', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         if (Array.Find(parts, part => Networks.Read(part) is not { } network || Networks.IsInner(network.BaseAddress)) is { } wrong)
             return Refusal
-                .OfField("camera-networks", "networks", $"“{wrong}”不能用。请填写地址（10.5.0.7）或者网段（10.20.0.0/16），不写域名和本机地址。")
-                .ToProblem();
+                .OfField("camera-networks", "networks", $"“{wrong}”不能用。请填写地址（10.5.0.7）或者网段（10.20.0.0/16），不写域名和本机地址。");
         // Enterprises type the addresses of their cameras, and must not have the server call the computers of the office.
         if (http.Connection.RemoteIpAddress is { } own && Array.Find(parts, part => Networks.Read(part)!.Value.Contains(own)) is { } office)
-            return Refusal.OfField("camera-networks", "networks", $"“{office}”包含您这台办公电脑（{own}）。请缩小网段，或者逐个填写摄像机的地址。").ToProblem();
+            return Refusal.OfField("camera-networks", "networks", $"“{office}”包含您这台办公电脑（{own}）。请缩小网段，或者逐个填写摄像机的地址。");
         var networks = string.Join(',', parts);
         var said =
             $"网段 {(parts.Length == 0 ? "无" : networks)}；循环录像 {choice.BufferHours} 小时、{choice.BufferGigabytes} GB；自动留存 {choice.ClipGigabytes} GB";

@@ -85,7 +85,7 @@ internal static class ClipEndpoints
             };
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Keep(
+    private static async Task<Refusal?> Keep(
         string id,
         Request request,
         RegistryDb db,
@@ -96,19 +96,19 @@ internal static class ClipEndpoints
     )
     {
         if (await find.One(id, ct) is not { } camera)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (!camera.Records)
-            return Refusal.Of("camera-not-recorded", "这台摄像机没有开启录像。请监控中心在“视频监控”中开启，此后的录像才能留存。").ToProblem();
+            return Refusal.Of("camera-not-recorded", "这台摄像机没有开启录像。请监控中心在“视频监控”中开启，此后的录像才能留存。");
         var hours = options.Value.BufferHours;
         if (request.From > db.Now || request.From < db.Now.AddHours(-hours))
-            return Refusal.OfField("clip-time", "from", $"循环录像只保存最近 {hours} 小时，请选择这段时间内的开始时间。").ToProblem();
+            return Refusal.OfField("clip-time", "from", $"循环录像只保存最近 {hours} 小时，请选择这段时间内的开始时间。");
         var outletId = (await find.WithOutlets([camera], ct)).Select(each => each.OutletId).FirstOrDefault();
         var (key, period) = ($"chosen {request.From.ToUnixTimeSeconds()} {request.Minutes}", (request.From, request.From.AddMinutes(request.Minutes)));
         return await clips.Add([camera], outletId, ClipCause.Chosen, key, period, request.Reason.Trim(), ct)
-            ? TypedResults.NoContent()
-            : Refusal.OfField("clip-known", "from", "这一段已经留存过，请在“留存录像”中查看。").ToProblem();
+            ? null
+            : Refusal.OfField("clip-known", "from", "这一段已经留存过，请在“留存录像”中查看。");
     }
 
     private sealed class Listed

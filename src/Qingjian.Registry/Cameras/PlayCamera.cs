@@ -15,7 +15,7 @@ internal static class PlayCamera
         cameras.MapPost("/{id}/picture", Picture).Requires(Permission.ReadDuty).WithSummary("取摄像机的当前图片");
     }
 
-    private static async Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Watch(
+    private static async Task<Outcome<MediaAnswer>> Watch(
         string id,
         MediaOffer offer,
         RegistryDb db,
@@ -28,10 +28,10 @@ internal static class PlayCamera
     )
     {
         if (await find.One(id, ct) is not { } camera)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         // A renewal needs only the right, and the relay itself says that the media server is missing.
         if (offer.Sdp is not null && await media.Missing(ct) is null && await Prepare() is { } why)
-            return why.ToProblem();
+            return why;
         return await relay.Watch(camera.Path, offer, new AuditRecord("camera.play", "camera", id, $"观看摄像机“{camera.Name}”"), ct);
 
         async Task<Refusal?> Prepare()
@@ -56,7 +56,7 @@ internal static class PlayCamera
         }
     }
 
-    private static async Task<Results<Ok<Present>, ProblemHttpResult>> Picture(
+    private static async Task<Outcome<Present>> Picture(
         string id,
         FindCameras find,
         CameraStills stills,
@@ -66,16 +66,14 @@ internal static class PlayCamera
     )
     {
         if (await find.One(id, ct) is not { } camera)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (camera.PictureAddress is not { } address)
-            return Refusal.Of("camera-no-picture", "请先在企业档案中填写截图地址，或者以 rtsp:// 开头的播放地址。").ToProblem();
+            return Refusal.Of("camera-no-picture", "请先在企业档案中填写截图地址，或者以 rtsp:// 开头的播放地址。");
         var still = await stills.Take(camera, address, ct);
         if (still.Fault.Length > 0)
-            return Refuse(still.Fault).ToProblem();
+            return Refuse(still.Fault);
         await auditTrail.Record(new AuditRecord("camera.look", "camera", id, $"查看摄像机“{camera.Name}”的当前图片"), ct);
-        return TypedResults.Ok(
-            new Present($"data:image/{(still.Picture[0] == 0xFF ? "jpeg" : "png")};base64,{Convert.ToBase64String(still.Picture)}", clock.GetUtcNow())
-        );
+        return new Present($"data:image/{(still.Picture[0] == 0xFF ? "jpeg" : "png")};base64,{Convert.ToBase64String(still.Picture)}", clock.GetUtcNow());
     }
 
     private static Refusal Refuse(string fault) =>

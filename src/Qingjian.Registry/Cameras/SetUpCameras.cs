@@ -36,15 +36,8 @@ internal static class SetUpCameras
         cameras.MapPost("/{id}/check", Check).Requires(Permission.EditSources).WithSummary("立即检查摄像机");
     }
 
-    private static async Task<Results<Ok<Changed>, ProblemHttpResult>> SetLogin(
-        Login request,
-        RegistryDb db,
-        FindCameras find,
-        CameraLine line,
-        SecretBox box,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Outcome<Changed>> SetLogin(Login request, RegistryDb db, FindCameras find, CameraLine line, SecretBox box, CancellationToken ct)
     {
         var account = request.Account.Trim();
         if (
@@ -52,18 +45,18 @@ internal static class SetUpCameras
             || account.Any(letter => letter is < ' ' or > '~' or '"' or '\\' or ':')
             || (account.Length == 0 && request.Password.Length > 0)
         )
-            return Refusal.OfField("camera-account", "account", "请填写账号：最多 64 个半角字符，不含引号、冒号和反斜杠。").ToProblem();
+            return Refusal.OfField("camera-account", "account", "请填写账号：最多 64 个半角字符，不含引号、冒号和反斜杠。");
         if (account.Length > 0 && (request.Password.Length is 0 or > 128 || request.Password.Any(char.IsControl)))
-            return Refusal.OfField("camera-password", "password", "请填写密码，最多 128 个字符。").ToProblem();
+            return Refusal.OfField("camera-password", "password", "请填写密码，最多 128 个字符。");
         if (await Chosen([.. request.Cameras.Select(shown => shown?.Id ?? "")], find, ct) is not { } cameras)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         // An enterprise may edit its own entry while the form is open.
         if (cameras.Find(camera => !request.Cameras.Contains(new(camera.Id, camera.Stamp))) is { } moved)
-            return Refusal.Of("camera-changed", $"“{moved.Name}”的地址或者账号刚被改过，请刷新列表，核对地址后再设置。").ToProblem();
+            return Refusal.Of("camera-changed", $"“{moved.Name}”的地址或者账号刚被改过，请刷新列表，核对地址后再设置。");
         var login = account.Length == 0 ? null : new CameraLogin(NewId.Make(), account, request.Password, request.AllowsPlain);
         // A mistyped password, tried on 200 channels, would lock the account of the platform.
         if (login is not null && await Trial(cameras[0], login, line, ct) is var fault && CameraLine.WantsAccount(fault))
-            return Refusal.OfField("camera-login", "password", $"用“{cameras[0].Name}”试了一次：{fault.Split('：', 2)[^1]}。没有保存，请核对。").ToProblem();
+            return Refusal.OfField("camera-login", "password", $"用“{cameras[0].Name}”试了一次：{fault.Split('：', 2)[^1]}。没有保存，请核对。");
         foreach (var camera in cameras)
         {
             var setup = await SetupOf(camera, db, ct);
@@ -72,8 +65,7 @@ internal static class SetUpCameras
             var title = $"{(login is null ? "清除" : "设置")}摄像机“{camera.Name}”的账号{(request.AllowsPlain ? "（允许明文认证）" : "")}";
             await db.Commit(new AuditRecord("camera.account", "camera", camera.Id, title), ct);
         }
-        live.Raise("sources");
-        return TypedResults.Ok(new Changed(cameras.Count));
+        return new Changed(cameras.Count);
     }
 
     private static async Task<string> Trial(Camera camera, CameraLogin login, CameraLine line, CancellationToken ct) =>
@@ -82,7 +74,7 @@ internal static class SetUpCameras
         : camera.Address is { } address ? (await line.Probe(address, login, ct, camera.Trusted(address))).Fault
         : "";
 
-    private static async Task<Results<Ok<List<UntrustedCertificate>>, ProblemHttpResult>> Untrusted(
+    private static async Task<Outcome<List<UntrustedCertificate>>> Untrusted(
         string id,
         FindCameras find,
         CameraLine line,
@@ -90,28 +82,23 @@ internal static class SetUpCameras
     )
     {
         if (await find.One(id, ct) is not { } camera)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var shown = await Task.WhenAll(camera.SecureAddresses.Select(address => line.Untrusted(address, camera.Trusted(address.AbsoluteUri), ct)));
-        return TypedResults.Ok(shown.OfType<UntrustedCertificate>().ToList());
+        return shown.OfType<UntrustedCertificate>().ToList();
     }
 
-    private static async Task<Results<Ok<Changed>, ProblemHttpResult>> SetTrust(
-        Trust request,
-        RegistryDb db,
-        FindCameras find,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Outcome<Changed>> SetTrust(Trust request, RegistryDb db, FindCameras find, CancellationToken ct)
     {
         if (await Chosen(request.Ids, find, ct) is not { } cameras)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var withdraws = request.Certificates.Count == 0;
         var byHost = request
             .Certificates.Where(each => each?.Fingerprint is { Length: 64 } digits && digits.All(char.IsAsciiHexDigit))
             .ToLookup(each => each.Host);
         cameras.RemoveAll(camera => withdraws ? camera.Certificates.Count == 0 : !camera.SecureAddresses.Any(each => byHost.Contains(each.Authority)));
         if (cameras.Count == 0)
-            return Refusal.Of("camera-certificate", "所选的摄像机没有这样的证书，也许地址刚被改过。请刷新列表后再试。").ToProblem();
+            return Refusal.Of("camera-certificate", "所选的摄像机没有这样的证书，也许地址刚被改过。请刷新列表后再试。");
         foreach (var camera in cameras)
         {
             // The audit record takes its area from this row.
@@ -137,25 +124,19 @@ internal static class SetUpCameras
                 $"{(withdraws ? "取消" : "")}信任摄像机“{camera.Name}”的证书{string.Concat(given.Select(each => $"（{each.Host} {each.Fingerprint}）"))}";
             await db.Commit(new AuditRecord("camera.certificate", "camera", camera.Id, title), ct);
         }
-        live.Raise("sources");
-        return TypedResults.Ok(new Changed(cameras.Count));
+        return new Changed(cameras.Count);
     }
 
-    private static async Task<Results<Ok<Changed>, ProblemHttpResult>> Switch(
-        Switches request,
-        RegistryDb db,
-        FindCameras find,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Outcome<Changed>> Switch(Switches request, RegistryDb db, FindCameras find, CancellationToken ct)
     {
         if (await Chosen(request.Ids, find, ct) is not { } cameras)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (request is { Records: null, PictureIgnored: null })
-            return Refusal.Of("camera-switch", "请选择要开启或者关闭的一项。").ToProblem();
+            return Refusal.Of("camera-switch", "请选择要开启或者关闭的一项。");
         cameras.RemoveAll(camera => request.Records == true && camera.Stream is null);
         if (cameras.Count == 0)
-            return Refusal.Of("camera-no-stream", "录像需要以 rtsp:// 开头的播放地址，请先在企业档案中填写。").ToProblem();
+            return Refusal.Of("camera-no-stream", "录像需要以 rtsp:// 开头的播放地址，请先在企业档案中填写。");
         foreach (var camera in cameras)
         {
             var setup = await SetupOf(camera, db, ct);
@@ -168,22 +149,13 @@ internal static class SetUpCameras
             var title = $"摄像机“{camera.Name}”：{recording}，{(setup.PictureIgnored ? "不检查画面" : "检查画面")}";
             await db.Commit(new AuditRecord("camera.switch", "camera", camera.Id, title), ct);
         }
-        live.Raise("sources");
-        return TypedResults.Ok(new Changed(cameras.Count));
+        return new Changed(cameras.Count);
     }
 
-    private static async Task<Results<Ok<Changed>, ProblemHttpResult>> Note(
-        Handling request,
-        RegistryDb db,
-        FindCameras find,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Changed>> Note([Validated] Handling request, RegistryDb db, FindCameras find, LiveSignals live, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (await Chosen(request.Ids, find, ct) is not { } cameras)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var count = 0;
         foreach (var camera in cameras)
         {
@@ -195,15 +167,15 @@ internal static class SetUpCameras
             count++;
         }
         live.Raise("sources");
-        return count == 0 ? Refusal.Of("camera-sound", "所选的摄像机现在没有异常，不需登记。").ToProblem() : TypedResults.Ok(new Changed(count));
+        return count == 0 ? Refusal.Of("camera-sound", "所选的摄像机现在没有异常，不需登记。") : new Changed(count);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Check(string id, FindCameras find, WatchCameras watch, CancellationToken ct)
+    private static async Task<Refusal?> Check(string id, FindCameras find, WatchCameras watch, CancellationToken ct)
     {
         if (await find.One(id, ct) is not { } camera)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         await watch.One(camera, ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
     /// <summary>In the order given; null unless the caller sees every one.</summary>

@@ -19,7 +19,7 @@ internal static class RateEnterprises
     /// <param name="WithoutAccount">Names of those rated that have no account, and must be told on paper.</param>
     internal sealed record Made(int Rated, int Left, IReadOnlyList<string> WithoutAccount);
 
-    public static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Made>> Handle(
         Request request,
         RegistryDb db,
         SignInDb signIn,
@@ -32,9 +32,9 @@ internal static class RateEnterprises
         var today = db.Today;
         // What happens until the last day of a year counts in it.
         if (request.Year >= today.Year)
-            return Refusal.OfField("rating-year", "year", $"{request.Year}年还没有结束，年内的处罚和超标都要计分，请在次年1月1日以后评价。").ToProblem();
+            return Refusal.OfField("rating-year", "year", $"{request.Year}年还没有结束，年内的处罚和超标都要计分，请在次年1月1日以后评价。");
         if (request.Year < 2014)
-            return Refusal.OfField("rating-year", "year", $"请选择2014年至{today.Year - 1}年之间的年度。").ToProblem();
+            return Refusal.OfField("rating-year", "year", $"请选择2014年至{today.Year - 1}年之间的年度。");
         var rated = db.Ratings.Where(r => r.Year == request.Year).Select(r => r.EnterpriseId);
         var due = (request.EnterpriseId is { } one ? db.Enterprises.Where(e => e.Id == one) : KeyUnits.Of(db, request.Year))
             .AsNoTracking()
@@ -47,8 +47,7 @@ internal static class RateEnterprises
                     request.EnterpriseId is null
                         ? $"{request.Year}年度没有尚未评价的重点排污单位。"
                         : $"这家企业{request.Year}年度已经评价过，或者不在管辖范围内。"
-                )
-                .ToProblem();
+                );
         var firms = await due.OrderBy(e => e.Id).Take(Max).ToListAsync(ct);
         var last = Rate.LastDay(request.Year);
         var deductions = await rate.Deductions([.. firms.Select(e => e.Id)], new(request.Year, 1, 1), last, ct);
@@ -62,7 +61,7 @@ internal static class RateEnterprises
             else
                 work.Create(rating, "rate", Title(rating));
         await workflow.Commit(first!, work!);
-        return TypedResults.Ok(new Made(firms.Count, all - firms.Count, [.. firms.Where(e => !reached.Contains(e.Id)).Select(e => e.Name)]));
+        return new Made(firms.Count, all - firms.Count, [.. firms.Where(e => !reached.Contains(e.Id)).Select(e => e.Name)]);
 
         string Title(CreditRating rating) =>
             $"初评{rating.Year}年度：{rating.Points}分，{rating.Level.InChinese()}" + (rating.WithoutAccount ? "。企业没有账号，系统未能告知，须书面告知" : "");

@@ -27,7 +27,7 @@ internal static class ShowCredit
 
     /// <param name="id">Source.</param>
     /// <param name="on">A past Beijing day; today when null.</param>
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<View>> Handle(
         string id,
         DateOnly? on,
         RegistryDb db,
@@ -38,7 +38,7 @@ internal static class ShowCredit
     )
     {
         if (!await db.Enterprises.AnyAsync(e => e.Id == id, ct))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var day = on ?? db.Today;
         var published = await db
             .Ratings.AsNoTracking()
@@ -51,9 +51,7 @@ internal static class ShowCredit
         // The number of a case that is still open is for those who read cases.
         var withheld = riskLaw.Now.Rules.Where(rule => rule.Conduct == "open-case" && !db.Caller.May(Permission.ReadCases)).Select(rule => rule.Name).ToList();
         List<RiskPart> parts = [.. risk?.Parts.Select(part => withheld.Contains(part.Name) ? part with { Why = "" } : part) ?? []];
-        return TypedResults.Ok(
-            new View(published?.Id, published?.Year, published?.Level, points, level, off, risk is null ? null : new(risk.Level, risk.Points, parts))
-        );
+        return new View(published?.Id, published?.Year, published?.Level, points, level, off, risk is null ? null : new(risk.Level, risk.Points, parts));
     }
 }
 

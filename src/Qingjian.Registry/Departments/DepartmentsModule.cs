@@ -86,21 +86,13 @@ internal static class DepartmentsModule
         );
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Spell(
-        Spelling request,
-        RegistryDb db,
-        IUnits units,
-        OtherNames others,
-        CancellationToken ct
-    )
+    private static async Task<Refusal?> Spell([Validated] Spelling request, RegistryDb db, IUnits units, OtherNames others, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var book = await units.Book(ct);
         if (book.Find(request.Unit, db.Caller.DivisionCode) is not { } unit)
-            return Refusal.OfField("unit-unknown", "unit", "请从名录中选择一个单位。").ToProblem();
+            return Refusal.OfField("unit-unknown", "unit", "请从名录中选择一个单位。");
         if (book.Find(request.Text, unit.Division) is { } meant && meant.Id != unit.Id)
-            return Refusal.OfField("department-known", "text", $"这种写法已经指“{meant.Name}”，请在部门名录里修改或者合并它。").ToProblem();
-        return await others.Keep(unit, [UserInput.Line(request.Text)], ct) is { } why ? why.ToProblem() : TypedResults.NoContent();
+            return Refusal.OfField("department-known", "text", $"这种写法已经指“{meant.Name}”，请在部门名录里修改或者合并它。");
+        return await others.Keep(unit, [UserInput.Line(request.Text)], ct);
     }
 }

@@ -18,17 +18,8 @@ internal static class RegisterDepartment
 
     public const string OtherNamesHint = "简称、旧称和常见的写法，用顿号隔开；这样写的都算这个部门";
 
-    public static async Task<Results<Ok<Registered>, ProblemHttpResult>> Handle(
-        Request request,
-        RegistryDb db,
-        IUnits units,
-        IDivisions divisions,
-        Workflow<Department> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Registered>> Handle([Validated] Request request, RegistryDb db, IUnits units, IDivisions divisions, Workflow<Department> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var name = UserInput.Line(request.Name);
         var usual = UsualDepartments.For(db.Caller.DivisionCode, divisions).FirstOrDefault(each => each.Name == name);
         var area = UserInput.Text(request.Division) is { Length: > 0 } chosen ? chosen : usual?.Division ?? db.Caller.DivisionCode;
@@ -44,12 +35,12 @@ internal static class RegisterDepartment
             RegisteredAt = db.Now,
         };
         if (divisions.Find(area) is null || department.Foreign(db.Caller) is not null)
-            return Refusal.OfField("department-division", "division", "请选择本市的区县。").ToProblem();
+            return Refusal.OfField("department-division", "division", "请选择本市的区县。");
         if (Taken(await units.Book(ct), name, area, null) is { } taken)
-            return taken.ToProblem();
+            return taken;
         department.AlsoCalled(Department.Split(request.OtherNames ?? usual?.OtherNames));
         await workflow.Commit(department, workflow.BeginCreate(department, "register", "加入部门名录", ct));
-        return TypedResults.Ok(new Registered(department.Id, name));
+        return new Registered(department.Id, name);
     }
 
     /// <summary>Refuses a name that means another unit already.</summary>

@@ -16,30 +16,25 @@ internal static class KeepDisclosures
         string? EnterpriseId = null
     );
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
-        Request request,
-        RegistryDb db,
-        DisclosureLaw law,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("disclosures")]
+    public static async Task<Refusal?> Handle(Request request, RegistryDb db, DisclosureLaw law, CancellationToken ct)
     {
         var id = db.Caller.SpeaksFor(request.EnterpriseId);
         if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } source)
-            return Refusal.OfField("disclosure-source", "enterpriseId", "请选择管辖范围内的企业。").ToProblem();
+            return Refusal.OfField("disclosure-source", "enterpriseId", "请选择管辖范围内的企业。");
         if (source.Merged() is { } merged)
-            return merged.ToProblem();
+            return merged;
         var known = law.Of(request.Year).Items;
         if (request.Items.Count == 0 || request.Items.Any(item => known.All(each => each.Code != item)))
-            return Refusal.OfField("disclosure-items", "items", "请选择已经披露的内容。").ToProblem();
+            return Refusal.OfField("disclosure-items", "items", "请选择已经披露的内容。");
         if (request.PublishedOn > db.Today)
-            return Refusal.OfField("disclosure-day", "publishedOn", "披露日期不能晚于今天。").ToProblem();
+            return Refusal.OfField("disclosure-day", "publishedOn", "披露日期不能晚于今天。");
         if (
             !Uri.TryCreate(request.Address.Trim(), UriKind.Absolute, out var address)
             || address.Scheme is not ("http" or "https")
             || request.Address.Length > 500
         )
-            return Refusal.OfField("disclosure-address", "address", "请填写公众可以打开的完整网址，以http://或者https://开头。").ToProblem();
+            return Refusal.OfField("disclosure-address", "address", "请填写公众可以打开的完整网址，以http://或者https://开头。");
         var before = await db.Disclosures.Where(d => d.EnterpriseId == source.Id && d.Year == request.Year && request.Items.Contains(d.Item)).ToListAsync(ct);
         foreach (var item in request.Items.Distinct())
         {
@@ -61,7 +56,6 @@ internal static class KeepDisclosures
         }
         var names = string.Join('、', known.Where(item => request.Items.Contains(item.Code)).Select(item => item.Name));
         await db.Commit(new AuditRecord("source.disclose", "source", source.Id, $"披露{request.Year}年度环境信息：{names}"), ct);
-        live.Raise("disclosures");
-        return TypedResults.NoContent();
+        return null;
     }
 }

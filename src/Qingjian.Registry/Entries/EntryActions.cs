@@ -21,23 +21,15 @@ internal static class EntryActions
         entries.MapPut("/{id}/own", Edit).Requires(Permission.AnswerOrders).WithSummary("企业修改本企业的档案条目");
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(
-        string id,
-        EntryForm request,
-        RegistryDb db,
-        EntryLaw law,
-        FileStore files,
-        IThirdParties bodies,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Outcome<Saved>> Register(string id, EntryForm request, RegistryDb db, EntryLaw law, FileStore files, IThirdParties bodies, CancellationToken ct)
     {
         if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } owner)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (owner.Merged() is { } merged)
-            return merged.ToProblem();
+            return merged;
         if (law.Now.Find(request.Kind) is not { } kind)
-            return Refusal.OfField("entry-kind", "kind", "没有这种档案条目，请从列表中选择。").ToProblem();
+            return Refusal.OfField("entry-kind", "kind", "没有这种档案条目，请从列表中选择。");
         List<Refusal> faults = [];
         var answers = request.Read(kind, faults, await bodies.Now(ct));
         var made = Make(owner.Id, owner.Division, kind, request, answers, db.Caller);
@@ -50,28 +42,19 @@ internal static class EntryActions
         if ((await files.Find(made.Files, ct)).Count < made.Files.Count)
             faults.Add("files", "有附件没有上传完，请重新上传。");
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         db.Entries.Add(made);
         await db.Commit(Told(kind, made, "登记"), ct);
-        live.Raise("sources");
-        return TypedResults.Ok(new Saved(made.Id, made.Version, []));
+        return new Saved(made.Id, made.Version, []);
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Edit(
-        string id,
-        EntryForm request,
-        RegistryDb db,
-        EntryLaw law,
-        FileStore files,
-        IThirdParties bodies,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Outcome<Saved>> Edit(string id, EntryForm request, RegistryDb db, EntryLaw law, FileStore files, IThirdParties bodies, CancellationToken ct)
     {
         if (await db.Entries.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } row || law.Now.Find(row.Kind) is not { } kind)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (db.Caller.EnterpriseId is not null && row.Origin != "enterprise")
-            return Refusal.Of("entry-of-others", "这一条不是本单位登记的，不能更改；如有不同，请另行登记，两种说法会并列。").ToProblem();
+            return Refusal.Of("entry-of-others", "这一条不是本单位登记的，不能更改；如有不同，请另行登记，两种说法会并列。");
         List<Refusal> faults = [];
         var answers = request.Over(row, kind).Read(kind, faults, await bodies.Now(ct));
         db.ExpectVersion(row, request.Version);
@@ -86,30 +69,22 @@ internal static class EntryActions
         if ((await files.Find(row.Files, ct)).Count < row.Files.Count)
             faults.Add("files", "有附件没有上传完，请重新上传。");
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         await db.Commit(told, ct);
-        live.Raise("sources");
-        return TypedResults.Ok(new Saved(id, row.Version, []));
+        return new Saved(id, row.Version, []);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(
-        string id,
-        Removal request,
-        RegistryDb db,
-        EntryLaw law,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Refusal?> Remove(string id, Removal request, RegistryDb db, EntryLaw law, CancellationToken ct)
     {
         if (await db.Entries.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } row || law.Now.Find(row.Kind) is not { } kind)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         db.ExpectVersion(row, request.Version);
         db.Entries.Remove(row);
         await db.Commit(Told(kind, row, "删除") with { Reason = request.Reason.Trim() }, ct);
-        live.Raise("sources");
-        return TypedResults.NoContent();
+        return null;
     }
 
     /// <summary>A new entry from a checked form. Enterprises speak for themselves; an office says whose word it enters.</summary>

@@ -48,7 +48,7 @@ internal static class ReadEntries
 
     /// <param name="id">Source.</param>
     /// <param name="on">A past Beijing day: what held on it, as the house knew it when it ended.</param>
-    internal static async Task<Results<Ok<List<View>>, ProblemHttpResult>> Handle(
+    internal static async Task<Outcome<List<View>>> Handle(
         string id,
         DateOnly? on,
         RegistryDb db,
@@ -59,7 +59,7 @@ internal static class ReadEntries
     )
     {
         if (!await db.Enterprises.AnyAsync(e => e.Id == id, ct))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var table = law.Now;
         var rows = await db.AsOf(db.Entries.Where(e => e.EnterpriseId == id), [id], on is { } day ? BeijingTime.EndOf(day) : null, ct);
         if (on is { } then)
@@ -74,9 +74,7 @@ internal static class ReadEntries
                 views.AddRange(said.Select(row => Show(row, kind, said[0])));
             }
         var order = table.Entries.Select((kind, at) => (kind.Code, at)).ToDictionary(each => each.Code, each => each.at);
-        return TypedResults.Ok(
-            views.OrderBy(view => order[view.Kind]).ThenBy(view => view.Name, StringComparer.Ordinal).ThenByDescending(view => view.Counts).ToList()
-        );
+        return views.OrderBy(view => order[view.Kind]).ThenBy(view => view.Name, StringComparer.Ordinal).ThenByDescending(view => view.Counts).ToList();
 
         View Show(Entry row, EntryKind kind, Entry counting) =>
             new(
@@ -105,7 +103,7 @@ internal static class ReadEntries
     }
 
     // Whoever looks at a whole number says why, and the trail keeps it.
-    private static async Task<Results<Ok<Dictionary<string, string>>, ProblemHttpResult>> Unmask(
+    private static async Task<Outcome<Dictionary<string, string>>> Unmask(
         string id,
         Asking request,
         RegistryDb db,
@@ -114,15 +112,15 @@ internal static class ReadEntries
     )
     {
         if (await db.Entries.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } row || law.Now.Find(row.Kind) is not { } kind)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         await db.Commit(
             new AuditRecord("source.contact", "source", row.EnterpriseId!, $"查看{kind.Name}“{row.Name}”的联系方式") { Reason = request.Reason.Trim() },
             ct
         );
         var phones = kind.Fields.Where(field => field.Type == EntryFieldType.Phone).Select(field => field.Code).ToHashSet();
-        return TypedResults.Ok(row.Answers.Where(answer => phones.Contains(answer.Key)).ToDictionary());
+        return row.Answers.Where(answer => phones.Contains(answer.Key)).ToDictionary();
     }
 
     /// <summary>The answers with telephone numbers hidden, as everywhere in lists.</summary>

@@ -44,7 +44,7 @@ internal static class GridActions
         int EveryDays = 7,
         string? ParentId = null,
         long Version = 0
-    );
+    ) : IRequest;
 
     public static void Map(RouteGroupBuilder grids)
     {
@@ -141,16 +141,11 @@ internal static class GridActions
         });
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Make(
-        Form form,
-        RegistryDb db,
-        Divisions divisions,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("grids")]
+    private static async Task<Outcome<Saved>> Make(Form form, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
         if (await Fault(form, null, db, divisions, ct) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var grid = new Grid
         {
             Id = NewId.Make(),
@@ -161,39 +156,28 @@ internal static class GridActions
         Put(form, grid);
         db.Add(grid);
         await db.Commit(new AuditRecord("grid.make", "grid", grid.Id, $"划定网格{grid.Name}"), ct);
-        live.Raise("grids");
-        return TypedResults.Ok(new Saved(grid.Id, grid.Version, []));
+        return new Saved(grid.Id, grid.Version, []);
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Change(
-        string id,
-        Form form,
-        RegistryDb db,
-        Divisions divisions,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("grids")]
+    private static async Task<Outcome<Saved>> Change([ById<RegistryDb>(ChecksVersion = true)] Grid grid, Form form, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
-        if (await db.Grids.SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
-            return Problems.NotFound();
-        if (await Fault(form, id, db, divisions, ct) is { } fault)
-            return fault.ToProblem();
-        db.ExpectVersion(grid, form.Version);
+        if (await Fault(form, grid.Id, db, divisions, ct) is { } fault)
+            return fault;
         Put(form, grid);
-        await db.Commit(new AuditRecord("grid.change", "grid", id, $"修改网格{grid.Name}"), ct);
-        live.Raise("grids");
-        return TypedResults.Ok(new Saved(id, grid.Version, []));
+        await db.Commit(new AuditRecord("grid.change", "grid", grid.Id, $"修改网格{grid.Name}"), ct);
+        return new Saved(grid.Id, grid.Version, []);
     }
 
     // Whoever looks at a whole number says why, and the trail keeps it.
-    private static async Task<Results<Ok<Contact>, ProblemHttpResult>> Unmask(string id, ContactAsked asked, RegistryDb db, CancellationToken ct)
+    private static async Task<Outcome<Contact>> Unmask(string id, ContactAsked asked, RegistryDb db, CancellationToken ct)
     {
         if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (FormFields.Validate(asked) is { } fault)
-            return fault.ToProblem();
+            return fault;
         await db.Commit(new AuditRecord("grid.contact", "grid", id, $"查看{grid.Name}网格长的联系方式") { Reason = asked.Reason.Trim() }, ct);
-        return TypedResults.Ok(new Contact(grid.Keeper, grid.Phone));
+        return new Contact(grid.Keeper, grid.Phone);
     }
 
     private static void Put(Form form, Grid grid)

@@ -36,22 +36,20 @@ internal static class GridBorders
 
     /// <summary>The grids that hold a place, the smallest first.</summary>
     /// <param name="place">Longitude and latitude in degrees with a comma between, CGCS2000.</param>
-    private static async Task<Results<Ok<List<Border>>, ProblemHttpResult>> At(string? place, RegistryDb db, CancellationToken ct)
+    private static async Task<Outcome<List<Border>>> At(string? place, RegistryDb db, CancellationToken ct)
     {
         if (
             place?.Split(',') is not [var east, var north]
             || !double.TryParse(east, NumberStyles.Float, CultureInfo.InvariantCulture, out var longitude)
             || !double.TryParse(north, NumberStyles.Float, CultureInfo.InvariantCulture, out var latitude)
         )
-            return Refusal.OfField("grid-place", "place", "请给出经度和纬度，中间用逗号隔开。").ToProblem();
+            return Refusal.OfField("grid-place", "place", "请给出经度和纬度，中间用逗号隔开。");
         var found = (await All(db, ct)).Select(border => (Border: border, Area: new Area(border.Rings)));
-        return TypedResults.Ok(
-            found
+        return found
                 .Where(each => each.Area.Holds(new Coordinates(longitude, latitude)))
                 .OrderBy(each => (each.Area.East - each.Area.West) * (each.Area.North - each.Area.South))
                 .Select(each => each.Border)
-                .ToList()
-        );
+                .ToList();
     }
 
     private static async Task<List<Border>> All(RegistryDb db, CancellationToken ct) =>
@@ -65,24 +63,17 @@ internal static class GridBorders
             )
             .ToListAsync(ct);
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Draw(
-        string id,
-        Form form,
-        RegistryDb db,
-        Borders borders,
-        Divisions divisions,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("grids")]
+    private static async Task<Outcome<Saved>> Draw(string id, Form form, RegistryDb db, Borders borders, Divisions divisions, CancellationToken ct)
     {
         if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var (rings, fault) = RingsOf(form);
         if (fault is not null)
-            return Refusal.OfField("grid-border", "shape", fault).ToProblem();
+            return Refusal.OfField("grid-border", "shape", fault);
         var area = new Area(rings);
         if (borders.Check(new((area.West + area.East) / 2, (area.South + area.North) / 2), grid.Division) == BorderVerdict.Outside)
-            return Refusal.OfField("grid-elsewhere", "shape", $"所画范围不在{divisions.NameOf(grid.Division[..6])}，请核对网格和坐标系。").ToProblem();
+            return Refusal.OfField("grid-elsewhere", "shape", $"所画范围不在{divisions.NameOf(grid.Division[..6])}，请核对网格和坐标系。");
         var border = await db.GridBorders.SingleOrDefaultAsync(b => b.Id == id, ct);
         if (border is null)
             db.Add(border = new GridBorder { Id = id });
@@ -90,8 +81,7 @@ internal static class GridBorders
             db.ExpectVersion(border, form.Version);
         (border.Rings, border.Datum) = (rings, form.Datum);
         await db.Commit(new AuditRecord("grid.border", "grid", id, $"划定{grid.Name}的边界"), ct);
-        live.Raise("grids");
-        return TypedResults.Ok(new Saved(id, border.Version, []));
+        return new Saved(id, border.Version, []);
     }
 
     private static (List<double[][]> Rings, string? Fault) RingsOf(Form form)

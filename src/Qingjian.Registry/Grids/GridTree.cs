@@ -24,7 +24,7 @@ internal static class GridTree
         int? Sources
     );
 
-    internal sealed record Removal([FormField("理由", MaxLength = 500)] string Reason, long Version);
+    internal sealed record Removal([FormField("理由", MaxLength = 500)] string Reason, long Version) : IRequest;
 
     public static void Map(RouteGroupBuilder grids)
     {
@@ -65,21 +65,16 @@ internal static class GridTree
         }
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, Removal request, RegistryDb db, LiveSignals live, CancellationToken ct)
+    [Signals("grids")]
+    private static async Task<Refusal?> Remove([ById<RegistryDb>(ChecksVersion = true)] Grid grid, [Validated] Removal request, RegistryDb db, CancellationToken ct)
     {
-        if (await db.Grids.SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
-            return Problems.NotFound();
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
-        if (await db.Grids.AnyAsync(g => g.ParentId == id, ct))
-            return Refusal.Of("grid-parts", "这个网格还有下级网格，请先修改它们的上级网格。").ToProblem();
-        if (await db.Patrols.AnyAsync(p => p.GridId == id, ct))
-            return Refusal.Of("grid-walked", "这个网格已有巡查记录，不能删除；名称、人员和边界可以修改。").ToProblem();
-        db.ExpectVersion(grid, request.Version);
-        db.RemoveRange(await db.GridBorders.Where(b => b.Id == id).ToListAsync(ct));
+        if (await db.Grids.AnyAsync(g => g.ParentId == grid.Id, ct))
+            return Refusal.Of("grid-parts", "这个网格还有下级网格，请先修改它们的上级网格。");
+        if (await db.Patrols.AnyAsync(p => p.GridId == grid.Id, ct))
+            return Refusal.Of("grid-walked", "这个网格已有巡查记录，不能删除；名称、人员和边界可以修改。");
+        db.RemoveRange(await db.GridBorders.Where(b => b.Id == grid.Id).ToListAsync(ct));
         db.Remove(grid);
-        await db.Commit(new AuditRecord("grid.remove", "grid", id, $"删除网格{grid.Name}") { Reason = request.Reason.Trim() }, ct);
-        live.Raise("grids");
-        return TypedResults.NoContent();
+        await db.Commit(new AuditRecord("grid.remove", "grid", grid.Id, $"删除网格{grid.Name}") { Reason = request.Reason.Trim() }, ct);
+        return null;
     }
 }

@@ -33,40 +33,32 @@ internal static class PatrolActions
         grids.MapPost("/patrols/{id}/end", End).Requires(Permission.RegisterClues).WithSummary("结束网格巡查");
     }
 
-    private static async Task<Results<Ok<List<PatrolRow>>, ProblemHttpResult>> Patrols(string id, RegistryDb db, CancellationToken ct) =>
+    private static async Task<Outcome<List<PatrolRow>>> Patrols(string id, RegistryDb db, CancellationToken ct) =>
         await db.Grids.AnyAsync(g => g.Id == id, ct)
-            ? TypedResults.Ok(
-                await db
+            ? await db
                     .Patrols.AsNoTracking()
                     .Where(p => p.GridId == id)
                     .OrderByDescending(p => p.At)
                     .Take(100)
                     .Select(p => new PatrolRow(p.Id, p.By, p.At, p.Minutes, p.Seen, p.Problems, p.Files))
                     .ToListAsync(ct)
-            )
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Enter(
-        string id,
-        Walk walk,
-        RegistryDb db,
-        FileStore files,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("grids")]
+    private static async Task<Outcome<Saved>> Enter(string id, Walk walk, RegistryDb db, FileStore files, CancellationToken ct)
     {
         if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (FormFields.Validate(walk) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (walk.At > db.Now)
-            return Refusal.OfField("patrol-time", "at", "巡查时间不能晚于现在。").ToProblem();
+            return Refusal.OfField("patrol-time", "at", "巡查时间不能晚于现在。");
         if (walk.Minutes is < 1 or > Patrol.Longest)
-            return Refusal.OfField("patrol-minutes", "minutes", $"用时应为1至{Patrol.Longest}分钟。").ToProblem();
+            return Refusal.OfField("patrol-minutes", "minutes", $"用时应为1至{Patrol.Longest}分钟。");
         if (walk.Problems < 0)
-            return Refusal.OfField("patrol-problems", "problems", "问题个数不能为负数。").ToProblem();
+            return Refusal.OfField("patrol-problems", "problems", "问题个数不能为负数。");
         if (await Missing(walk.FileIds, files, ct) is { } missing)
-            return missing.ToProblem();
+            return missing;
         var patrol = new Patrol
         {
             Id = NewId.Make(),
@@ -81,17 +73,17 @@ internal static class PatrolActions
         };
         db.Add(patrol);
         await db.Commit(new AuditRecord("grid.patrol", "grid", id, $"巡查{grid.Name}"), ct);
-        live.Raise("grids");
-        return TypedResults.Ok(new Saved(patrol.Id, 1, []));
+        return new Saved(patrol.Id, 1, []);
     }
 
     /// <summary>开始巡查: now, by whoever asks.</summary>
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Start(string id, RegistryDb db, LiveSignals live, CancellationToken ct)
+    [Signals("grids")]
+    private static async Task<Outcome<Saved>> Start(string id, RegistryDb db, CancellationToken ct)
     {
         if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (await db.Patrols.AnyAsync(p => p.GridId == id && p.Minutes == 0 && p.By == db.Caller.Name, ct))
-            return Refusal.Of("patrol-under-way", $"您正在巡查{grid.Name}，请先结束那一次。").ToProblem();
+            return Refusal.Of("patrol-under-way", $"您正在巡查{grid.Name}，请先结束那一次。");
         var patrol = new Patrol
         {
             Id = NewId.Make(),
@@ -103,44 +95,32 @@ internal static class PatrolActions
         };
         db.Add(patrol);
         await db.Commit(new AuditRecord("grid.patrol-start", "grid", id, $"开始巡查{grid.Name}"), ct);
-        live.Raise("grids");
-        return TypedResults.Ok(new Saved(patrol.Id, 1, []));
+        return new Saved(patrol.Id, 1, []);
     }
 
-    private static async Task<Results<Ok<Round>, ProblemHttpResult>> Read(string id, RegistryDb db, CancellationToken ct)
+    private static async Task<Outcome<Round>> Read([ById<RegistryDb>] Patrol p, RegistryDb db, CancellationToken ct)
     {
-        if (await db.Patrols.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } p)
-            return Problems.NotFound();
         var grid = await db.Grids.Where(g => g.Id == p.GridId).Select(g => g.Name).SingleAsync(ct);
-        return TypedResults.Ok(new Round(p.GridId, grid, new(p.Id, p.By, p.At, p.Minutes, p.Seen, p.Problems, p.Files), p.By == db.Caller.Name));
+        return new Round(p.GridId, grid, new(p.Id, p.By, p.At, p.Minutes, p.Seen, p.Problems, p.Files), p.By == db.Caller.Name);
     }
 
     /// <summary>结束巡查: the time is that since it began.</summary>
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> End(
-        string id,
-        Ending ending,
-        RegistryDb db,
-        FileStore files,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("grids")]
+    private static async Task<Outcome<Saved>> End([ById<RegistryDb>] Patrol patrol, Ending ending, RegistryDb db, FileStore files, CancellationToken ct)
     {
-        if (await db.Patrols.SingleOrDefaultAsync(p => p.Id == id, ct) is not { } patrol)
-            return Problems.NotFound();
         if (patrol.Minutes > 0)
-            return Refusal.Of("patrol-over", "这次巡查已经结束。").ToProblem();
+            return Refusal.Of("patrol-over", "这次巡查已经结束。");
         if (patrol.By != db.Caller.Name)
-            return Refusal.Of("patrol-other", $"这次巡查由{patrol.By}开始，请由本人结束。").ToProblem();
+            return Refusal.Of("patrol-other", $"这次巡查由{patrol.By}开始，请由本人结束。");
         if (FormFields.Validate(ending) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (await Missing(ending.FileIds, files, ct) is { } missing)
-            return missing.ToProblem();
+            return missing;
         patrol.Minutes = Math.Clamp((int)Math.Round((db.Now - patrol.At).TotalMinutes), 1, Patrol.Longest);
         (patrol.Seen, patrol.Files) = (ending.Seen.Trim(), ending.FileIds ?? []);
         var grid = await db.Grids.Where(g => g.Id == patrol.GridId).Select(g => g.Name).SingleAsync(ct);
         await db.Commit(new AuditRecord("grid.patrol", "grid", patrol.GridId, $"巡查{grid}，用时{patrol.Minutes}分钟"), ct);
-        live.Raise("grids");
-        return TypedResults.Ok(new Saved(id, 1, []));
+        return new Saved(patrol.Id, 1, []);
     }
 
     private static async Task<Refusal?> Missing(IReadOnlyList<string>? photos, FileStore files, CancellationToken ct) =>

@@ -21,19 +21,18 @@ internal static class ReadGridFile
     /// <param name="Words">What was read and converted, or why it cannot be.</param>
     internal sealed record Found(string Name, IReadOnlyList<double[][][]> Polygons, string Words);
 
-    public static async Task<Results<Ok<List<Found>>, ProblemHttpResult>> Handle(IFormFile file, RegistryDb db, IDivisions divisions, CancellationToken ct)
+    public static async Task<Outcome<List<Found>>> Handle(IFormFile file, RegistryDb db, IDivisions divisions, CancellationToken ct)
     {
         if (!(await ImportColumns.Tables([file], Columns, ct)).Try(out var tables, out var why))
-            return why.ToProblem();
+            return why;
         List<ImportRow> rows = [.. tables.SelectMany(Rows)];
         if (rows.Count is 0 or > MaxAreas)
             return Refusal
                 .Of(
                     "grid-border",
                     rows.Count == 0 ? "文件里没有面，也没有“经度”“纬度”或者“X”“Y”两列拐点，请核对文件。" : $"文件里超过{MaxAreas}个图形，请只导出要用的网格。"
-                )
-                .ToProblem();
-        return TypedResults.Ok(rows.ConvertAll(row => Read(row, divisions, db.Caller.Division)));
+                );
+        return rows.ConvertAll(row => Read(row, divisions, db.Caller.Division));
     }
 
     private static IEnumerable<ImportRow> Rows(SheetTable table)

@@ -43,7 +43,7 @@ internal static class ChooseHome
     public static string WholeName(IDivisions divisions, string code) =>
         string.Concat(divisions.Upward(code).Where(one => !one.IsHeading()).Reverse().Select(one => one.Name));
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    public static async Task<Refusal?> Handle(
         Request request,
         RegistryDb db,
         IHome home,
@@ -53,13 +53,12 @@ internal static class ChooseHome
     )
     {
         if (divisions.Find(request.Division) is not { } division || !division.CanBeHome())
-            return Refusal.OfField("home-unknown", "division", "请输入省、市或者县区的名称，再从列出的区划中选一个。").ToProblem();
+            return Refusal.OfField("home-unknown", "division", "请输入省、市或者县区的名称，再从列出的区划中选一个。");
         // Whoever administers one county does not decide for the whole city.
         foreach (var code in new[] { await home.Division(ct), division.Code })
             if (code is not null && !DivisionPaths.Holds(db.Caller.DivisionCode, code))
                 return Refusal
-                    .OfField("home-beyond", "division", $"{divisions.NameOf(code)}超出了您的管辖范围，请由管辖范围更大的安全管理员来改。")
-                    .ToProblem();
+                    .OfField("home-beyond", "division", $"{divisions.NameOf(code)}超出了您的管辖范围，请由管辖范围更大的安全管理员来改。");
         var choice = await db.Set<HomeChoice>().SingleOrDefaultAsync(ct);
         if (choice is null)
             db.Add(choice = new HomeChoice { Code = division.Code });
@@ -68,6 +67,6 @@ internal static class ChooseHome
         choice.Code = division.Code;
         await db.Commit(new AuditRecord("home.choose", "division", HomeChoice.OnlyId, $"把本系统的行政区划定为{WholeName(divisions, division.Code)}"), ct);
         live.Raise(HomeModule.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -27,8 +27,8 @@ internal static class HomeModule
 
     public static void MapHome(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/public/place", ShowHome.ForAll).Open().WithTags("public").WithSummary("本系统所属的行政区划和机关");
-        app.MapGet("/api/regions/{code}/ground", MapGround.Handle)
+        app.MapGroup("/api").MapGet("/public/place", ShowHome.ForAll).Open().WithTags("public").WithSummary("本系统所属的行政区划和机关");
+        app.MapGroup("/api").MapGet("/regions/{code}/ground", MapGround.Handle)
             .Open()
             .Produces<JsonObject>(StatusCodes.Status200OK, "application/geo+json")
             .WithTags("places")

@@ -17,19 +17,10 @@ internal static class KeepBorders
 
     internal sealed record Removal(IReadOnlyList<string> Divisions);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Store(
-        Request request,
-        RegistryDb db,
-        IHome home,
-        IDivisions divisions,
-        OwnPlaces own,
-        CancellationToken ct
-    )
+    public static async Task<Refusal?> Store([Validated] Request request, RegistryDb db, IHome home, IDivisions divisions, OwnPlaces own, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (await home.Division(ct) is not { } seat)
-            return ChooseHome.NotYet.ToProblem();
+            return ChooseHome.NotYet;
         if (request.Pieces.Count is 0 or > PreviewBorders.MaxShapes)
             return Refuse($"请给1至{PreviewBorders.MaxShapes}个图形选定对应的区域。");
         await own.Look(ct);
@@ -64,10 +55,10 @@ internal static class KeepBorders
         db.AddRange(made);
         await db.Commit(new AuditRecord("border.load", "division", seat, $"载入{Named(codes, divisions)}的边界"), ct);
         await own.Changed();
-        return TypedResults.NoContent();
+        return null;
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(
+    public static async Task<Refusal?> Remove(
         Removal request,
         RegistryDb db,
         IDivisions divisions,
@@ -79,14 +70,14 @@ internal static class KeepBorders
             request.Divisions.Contains(border.Code) && DivisionPaths.Holds(db.Caller.DivisionCode, border.Code)
         );
         if (found.Count == 0)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.RemoveRange(found);
         await db.Commit(new AuditRecord("border.remove", "division", found[0].Code, $"删除{Named(found.ConvertAll(border => border.Code), divisions)}的边界"), ct);
         await own.Changed();
-        return TypedResults.NoContent();
+        return null;
     }
 
-    private static ProblemHttpResult Refuse(string words) => Refusal.OfField("border-unfit", "pieces", words).ToProblem();
+    private static Refusal Refuse(string words) => Refusal.OfField("border-unfit", "pieces", words);
 
     private static string Named(List<string> codes, IDivisions divisions) => divisions.NameOf(codes[0]) + (codes.Count > 1 ? $"等{codes.Count}个区域" : "");
 }

@@ -14,19 +14,10 @@ internal static class KeepZones
 
     internal sealed record Added(string Code);
 
-    public static async Task<Results<Ok<Added>, ProblemHttpResult>> Add(
-        Request request,
-        RegistryDb db,
-        IHome home,
-        IDivisions divisions,
-        OwnPlaces own,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Added>> Add([Validated] Request request, RegistryDb db, IHome home, IDivisions divisions, OwnPlaces own, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (await home.Division(ct) is not { } seat)
-            return ChooseHome.NotYet.ToProblem();
+            return ChooseHome.NotYet;
         await db.ClaimUnique(["zone", UserInput.NameKey(request.Name)], ct);
         await own.Look(ct);
         var parent = divisions.Find(string.IsNullOrEmpty(request.Parent) ? seat : request.Parent);
@@ -34,10 +25,10 @@ internal static class KeepZones
         if (parent is { Level: "province" } && divisions.Below(parent.Code) is [var first, ..] && first.IsHeading())
             parent = first;
         if (parent is not { Level: "city" or "county" } || !DivisionPaths.Holds(seat, parent.Code) || !DivisionPaths.Holds(db.Caller.DivisionCode, parent.Code))
-            return Refusal.OfField("zone-parent", "parent", "请选择开发区所在的市或者县区，它应在您的管辖范围内。").ToProblem();
+            return Refusal.OfField("zone-parent", "parent", "请选择开发区所在的市或者县区，它应在您的管辖范围内。");
         var name = UserInput.Line(request.Name);
         if (Taken(name, parent.Code, null, divisions) is { } taken)
-            return taken.ToProblem();
+            return taken;
 
         var wanted = UserInput.Narrow(request.Code ?? "");
         var zone = await db.Set<DevelopmentZone>()
@@ -46,7 +37,7 @@ internal static class KeepZones
         if (zone is null)
         {
             if (!CodeFor(parent, wanted, divisions).Try(out var code, out var why))
-                return why.ToProblem();
+                return why;
             db.Add(
                 zone = new DevelopmentZone
                 {
@@ -59,10 +50,10 @@ internal static class KeepZones
         (zone.Name, zone.RemovedAt) = (name, null);
         await db.Commit(new AuditRecord("development-zone.add", "division", zone.Id, $"添加开发区{name}"), ct);
         await own.Changed();
-        return TypedResults.Ok(new Added(zone.Id));
+        return new Added(zone.Id);
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Rename(
+    public static async Task<Refusal?> Rename(
         string code,
         Renaming request,
         RegistryDb db,
@@ -72,21 +63,21 @@ internal static class KeepZones
     )
     {
         if (await Find(code, db, ct) is not { } zone)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var (before, name) = (zone.Name, UserInput.Line(request.Name));
         if ((FormFields.Validate(request) ?? Taken(name, zone.Parent, code, divisions)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         db.ExpectVersion(zone, request.Version);
         zone.Name = name;
         await db.Commit(new AuditRecord("development-zone.rename", "division", code, $"开发区{before}改名为{name}"), ct);
         await own.Changed();
-        return TypedResults.NoContent();
+        return null;
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(string code, RegistryDb db, SignInDb signIn, OwnPlaces own, CancellationToken ct)
+    public static async Task<Refusal?> Remove(string code, RegistryDb db, SignInDb signIn, OwnPlaces own, CancellationToken ct)
     {
         if (await Find(code, db, ct) is not { } zone)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var today = db.Today;
         (int Count, string Word)[] held =
         [
@@ -95,12 +86,12 @@ internal static class KeepZones
             (await signIn.Posts.CountAsync(p => p.Division.StartsWith(code) && (p.Until == null || p.Until >= today), ct), "个岗位"),
         ];
         if (string.Join('、', held.Where(each => each.Count > 0).Select(each => $"{each.Count}{each.Word}")) is { Length: > 0 } still)
-            return Refusal.Of("zone-in-use", $"{zone.Name}还有{still}。请先把它们改到别的区划，再删除。").ToProblem();
+            return Refusal.Of("zone-in-use", $"{zone.Name}还有{still}。请先把它们改到别的区划，再删除。");
         zone.RemovedAt = db.Now;
         db.RemoveRange(await db.Set<DivisionBorder>().Where(border => border.Code == code).ToListAsync(ct));
         await db.Commit(new AuditRecord("development-zone.remove", "division", code, $"删除开发区{zone.Name}"), ct);
         await own.Changed();
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static async Task<DevelopmentZone?> Find(string code, RegistryDb db, CancellationToken ct) =>

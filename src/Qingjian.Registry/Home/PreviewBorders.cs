@@ -23,7 +23,7 @@ internal static class PreviewBorders
     /// <param name="Notes">What was left out, and what looks wrong.</param>
     internal sealed record Preview(IReadOnlyList<Found> Shapes, string System, bool AsksDatum, IReadOnlyList<string> Notes);
 
-    public static async Task<Results<Ok<Preview>, ProblemHttpResult>> OfFile(
+    public static async Task<Outcome<Preview>> OfFile(
         IFormFile file,
         string? datum,
         RegistryDb db,
@@ -33,16 +33,16 @@ internal static class PreviewBorders
     )
     {
         if (await home.Division(ct) is not { } seat)
-            return ChooseHome.NotYet.ToProblem();
+            return ChooseHome.NotYet;
         if (!Enum.TryParse<Datum>(datum ?? nameof(Datum.Unknown), ignoreCase: true, out var said) || !Enum.IsDefined(said))
-            return Refusal.OfField("border-datum", "datum", "请从列出的坐标系中选一个。").ToProblem();
+            return Refusal.OfField("border-datum", "datum", "请从列出的坐标系中选一个。");
         var bytes = new byte[file.Length];
         await using (var content = file.OpenReadStream())
             await content.ReadExactlyAsync(bytes, ct);
-        return ShapeReader.Read(bytes).Try(out var layer, out var why) ? await Show(layer, said, [], seat, db, divisions, ct) : why.ToProblem();
+        return ShapeReader.Read(bytes).Try(out var layer, out var why) ? await Show(layer, said, [], seat, db, divisions, ct) : why;
     }
 
-    public static async Task<Results<Ok<Preview>, ProblemHttpResult>> OfTianditu(
+    public static async Task<Outcome<Preview>> OfTianditu(
         TiandituBorders tianditu,
         RegistryDb db,
         IHome home,
@@ -51,18 +51,18 @@ internal static class PreviewBorders
     )
     {
         if (await home.Division(ct) is not { } seat)
-            return ChooseHome.NotYet.ToProblem();
+            return ChooseHome.NotYet;
         List<Division> wanted = [.. divisions.Counties(seat).Where(one => !divisions.IsZone(one.Code))];
         if (!(await tianditu.Fetch(wanted, ct)).Try(out var shapes, out var why))
-            return why.ToProblem();
+            return why;
         var lacking = string.Join('、', wanted.Where((_, at) => shapes[at].Geometry is null).Select(one => one.Name));
         var layer = new ShapeLayer(shapes.FindAll(shape => shape.Geometry is not null), "CGCS2000经纬度", DatumIsKnown: true);
         return layer.Shapes.Count == 0
-            ? Refusal.Of("tianditu-empty", $"天地图没有给出{lacking}的边界，请改用边界文件。").ToProblem()
+            ? Refusal.Of("tianditu-empty", $"天地图没有给出{lacking}的边界，请改用边界文件。")
             : await Show(layer, Datum.Cgcs2000, lacking.Length > 0 ? [$"天地图没有给出{lacking}的边界，可以另用文件导入。"] : [], seat, db, divisions, ct);
     }
 
-    private static async Task<Results<Ok<Preview>, ProblemHttpResult>> Show(
+    private static async Task<Outcome<Preview>> Show(
         ShapeLayer layer,
         Datum datum,
         List<string> notes,
@@ -74,7 +74,7 @@ internal static class PreviewBorders
     {
         var shapes = layer.Shapes.Where(shape => shape.Geometry?.Dimension == Dimension.Surface).ToList();
         if (shapes.Count == 0)
-            return Refusal.Of("border-no-area", "文件里没有面，只有点或者线，或者图形已损坏。请导出行政区的面图层。").ToProblem();
+            return Refusal.Of("border-no-area", "文件里没有面，只有点或者线，或者图形已损坏。请导出行政区的面图层。");
         if (layer.Shapes.Count - shapes.Count is > 0 and var others)
             notes.Add($"另有{others}个图形不是面或者已损坏，没有列出。");
         var all = shapes.Zip(new MatchShapes(divisions.Within(seat)).Of(shapes), (shape, division) => (Shape: shape, Division: division)).ToList();
@@ -83,8 +83,7 @@ internal static class PreviewBorders
             var left = all.RemoveAll(one => one.Division is null);
             if (all.Count is 0 or > MaxShapes)
                 return Refusal
-                    .Of("border-too-many", $"文件里有{shapes.Count}个面，一次最多{MaxShapes}个。请只导出{divisions.NameOf(seat)}的县区这一级。")
-                    .ToProblem();
+                    .Of("border-too-many", $"文件里有{shapes.Count}个面，一次最多{MaxShapes}个。请只导出{divisions.NameOf(seat)}的县区这一级。");
             notes.Add($"另有{left}个面对不上{divisions.NameOf(seat)}的区划，没有列出。");
         }
 
@@ -96,17 +95,17 @@ internal static class PreviewBorders
             name = string.Concat(name.EnumerateRunes().Take(30));
             var area = Outline.Of(shape.Geometry, layer.DatumIsKnown ? Datum.Cgcs2000 : datum);
             if (Outline.Abroad(area) is { } abroad)
-                return Refusal.Of("border-abroad", $"“{name}”的{abroad}投影坐标请核对 .prj 里的带号和中央经线。").ToProblem();
+                return Refusal.Of("border-abroad", $"“{name}”的{abroad}投影坐标请核对 .prj 里的带号和中央经线。");
             if (Outline.Polygons(Outline.Thinned(area, Math.Clamp(CornersOfAll / all.Count, 400, 4_000))) is { Count: > 0 } polygons)
                 found.Add(new(name, division?.Code, polygons));
             else
                 notes.Add($"“{name}”围不成一个面，没有列出。");
         }
         if (found.Count == 0)
-            return Refusal.Of("border-no-area", "文件里的图形围不成面。请重新导出行政区的面图层。").ToProblem();
+            return Refusal.Of("border-no-area", "文件里的图形围不成面。请重新导出行政区的面图层。");
         if (await Strayed(found, db, ct) is { } doubt)
             notes.Add(doubt);
-        return TypedResults.Ok(new Preview(found, layer.System, !layer.DatumIsKnown && datum == Datum.Unknown, notes));
+        return new Preview(found, layer.System, !layer.DatumIsKnown && datum == Datum.Unknown, notes);
     }
 
     // A wrong zone or a wrong file moves a border by far more than the eye notices on an empty map.

@@ -15,7 +15,7 @@ internal static class CorrectImport
     /// <param name="Cells">Texts in the columns of the template.</param>
     internal sealed record Row(int Number, IReadOnlyList<string> Cells, string? Sheet = null);
 
-    public static async Task<Results<Ok<ImportEndpoints.View>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<ImportEndpoints.View>> Handle(
         string kind,
         Request request,
         ImportKinds kinds,
@@ -25,31 +25,31 @@ internal static class CorrectImport
     )
     {
         if (kinds.Allowed(kind) is not { } allowed)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!allowed.Try(out var found, out var why))
-            return why.ToProblem(403);
+            return why.WithStatus(403);
         // The template of measurements leaves out the columns at the end that only exports have.
         var width = (await found.Columns(ct)).Count;
         if (found is IExportKind && request.Rows is [{ Cells.Count: var sent }, ..])
             width = Math.Min(width, sent);
         if (Fault(request, width) is { } unfit)
-            return unfit.ToProblem();
+            return unfit;
         List<ImportRow> rows = [.. request.Rows.Select(row => new ImportRow(row.Number, row.Cells, row.Sheet))];
         var person = db.Caller.PersonId;
         var batch = request.BatchId is { } id
             ? await db.Imports.SingleOrDefaultAsync(b => b.Id == id && b.PersonId == person && b.Kind == kind, ct)
             : await UploadImport.Begin(found, "在页面上填写的名单", changes: false, rows, db, ct);
         if (batch is null)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (request.BatchId is not null)
         {
             if (batch.Version != request.Version)
-                return Problems.ChangedByOther();
+                return Refusal.ChangedByOther;
             if (await Replace(batch, rows, db, ct) is { } refused)
-                return refused.ToProblem();
+                return refused;
         }
         await db.Commit(new AuditRecord("import.correct", "import", batch.Id, rows.Count == 0 ? $"放弃{found.Name}" : $"修改{found.Name}，{rows.Count}行"), ct);
-        return TypedResults.Ok(ImportEndpoints.View.Of(batch, found, await check.Run(batch, found, ct), [], []));
+        return ImportEndpoints.View.Of(batch, found, await check.Run(batch, found, ct), [], []);
     }
 
     private static async Task<Refusal?> Replace(ImportBatch batch, List<ImportRow> rows, RegistryDb db, CancellationToken ct)

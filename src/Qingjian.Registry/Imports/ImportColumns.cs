@@ -77,7 +77,7 @@ internal static class ImportColumns
         public bool Rare { get; init; }
     }
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<View>> Handle(
         string kind,
         IFormFile file,
         [FromForm] int? head,
@@ -90,15 +90,15 @@ internal static class ImportColumns
     )
     {
         if (kinds.Allowed(kind) is not { } allowed)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!allowed.Try(out var found, out var why))
-            return why.ToProblem(403);
+            return why.WithStatus(403);
         var columns = await found.Columns(ct);
         if (!(await Tables(Sent(file, request), columns, ct)).Try(out var tables, out why))
-            return why.ToProblem();
+            return why;
         var reader = await ImportSheets.For(found, columns, db, sources, ct);
         if (!(await reader.Choose(tables, file.FileName, new(sheet, head))).Try(out var sheets, out _))
-            return Refusal.Of("import-columns", $"前{FirstRows}行里没有像表头的行，请核对文件。").ToProblem();
+            return Refusal.Of("import-columns", $"前{FirstRows}行里没有像表头的行，请核对文件。");
         var (first, export) = (sheets.First, found is IExportKind);
         var known = first.Headings;
         var fits = ImportTable.Missing(first, columns, export || first.IsConfirmed ? first.Facts : new Dictionary<string, string>()).Count == 0;
@@ -106,8 +106,7 @@ internal static class ImportColumns
         // A unit is not remembered: the next file with the same heading may have another.
         fits &= known.All(h => HasUnit(h) || !columns.Any(c => c.Title == h.Column && c.Title != h.Title && c.Units.Count > 1));
         var below = first.Below.Take(200).ToList();
-        return TypedResults.Ok(
-            new View(
+        return new View(
                 found.Name,
                 first.Head.Number,
                 [.. first.Table.Rows.Take(FirstRows).Select(r => new FirstRow(r.Number, string.Join(" | ", r.Cells.Where(c => c.Length > 0).Take(6))))],
@@ -121,8 +120,7 @@ internal static class ImportColumns
                 Sheets = [.. tables.Select(table => table.Name)],
                 Facts = first.Facts,
                 Remembered = first.IsConfirmed,
-            }
-        );
+            };
 
         HeadingView Shown(Heading h)
         {

@@ -226,18 +226,16 @@ internal static class ImportEndpoints
         );
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Show(string id, ImportKinds kinds, RegistryDb db, CheckImport check, CancellationToken ct)
+    private static async Task<Outcome<View>> Show(string id, ImportKinds kinds, RegistryDb db, CheckImport check, CancellationToken ct)
     {
         if (await ImportBatch.Mine(id, db, ct) is not { } batch || kinds.Named(batch.Kind) is not { } kind)
-            return Problems.NotFound();
-        return TypedResults.Ok(
-            batch.WorkingUntil > db.Now ? await AtWork(batch, kind, db, ct) : View.Of(batch, kind, await check.Run(batch, kind, ct), [], [])
-        );
+            return Refusal.NotFound;
+        return batch.WorkingUntil > db.Now ? await AtWork(batch, kind, db, ct) : View.Of(batch, kind, await check.Run(batch, kind, ct), [], []);
     }
 
     /// <summary>Takes the good rows. A long list, or one that waits for another, is taken in the background: the answer says that it is at
     /// work, and showing the batch tells how far.</summary>
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Take(
+    private static async Task<Outcome<View>> Take(
         string id,
         bool? judge,
         ImportKinds kinds,
@@ -251,37 +249,35 @@ internal static class ImportEndpoints
     )
     {
         if (await ImportBatch.Mine(id, db, ct) is not { } batch || kinds.Allowed(batch.Kind) is not { } allowed)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!allowed.Try(out var kind, out var no))
-            return no.ToProblem(403);
+            return no.WithStatus(403);
         if (kind is IAccountImport && await ConfirmIdentity.Owed(sessions, policies, db.Now, ct) is { } owed)
             return owed;
         using var turn = kind is IAccountImport ? await HashingLine.Enter(ct) : null;
         if (kind is IAccountImport && turn is null)
-            return Problems.Make429();
+            return Refusal.TooMany;
         if (!await ImportBatch.Claim(id, db, ct))
-            return ImportBatch.Busy.ToProblem();
+            return ImportBatch.Busy;
         if (kind is IWholeImport whole)
             return (await take.Whole(id, whole, ct)).Try(out var path, out no)
-                ? TypedResults.Ok(
-                    View.Of((await ImportBatch.Mine(id, db, ct))!, kind, new(await kind.Columns(ct), [], 0, 0), [], []) with
+                ? View.Of((await ImportBatch.Mine(id, db, ct))!, kind, new(await kind.Columns(ct), [], 0, 0), [], []) with
                     {
                         MadePath = path,
                     }
-                )
-                : no.ToProblem();
+                : no;
         if (await Waiting(id, db, ct) > MaxAtOnce || (kind is not IAccountImport && await take.IsAnotherRunning(kind, ct)))
         {
             line.Add(id, db.Caller, (services, end) => services.GetRequiredService<TakeImport>().Run(id, judge == true, end));
-            return TypedResults.Ok(await AtWork(batch, kind, db, ct));
+            return await AtWork(batch, kind, db, ct);
         }
         List<PasswordSlip>? slips = [];
         if (kind is not IAccountImport accounts)
             await take.Run(id, judge == true, ct);
         else if (!(await take.WithAccounts(id, accounts, ct)).Try(out slips, out no))
-            return no.ToProblem();
+            return no;
         var after = (await ImportBatch.Mine(id, db, ct))!;
-        return TypedResults.Ok(View.Of(after, kind, await check.Run(after, kind, ct), [], []) with { Slips = slips });
+        return View.Of(after, kind, await check.Run(after, kind, ct), [], []) with { Slips = slips };
     }
 
     private static Task<int> Waiting(string id, RegistryDb db, CancellationToken ct) =>

@@ -5,19 +5,19 @@ namespace Qingjian.Registry.Imports;
 /// <summary>The template of a kind: empty, or with the faulty rows of a batch.</summary>
 internal static class ImportTemplates
 {
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Empty(string kind, ImportKinds kinds, CancellationToken ct)
+    public static async Task<Outcome<FileStreamHttpResult>> Empty(string kind, ImportKinds kinds, CancellationToken ct)
     {
         if (kinds.Allowed(kind) is not { } allowed)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!allowed.Try(out var found, out var no))
-            return no.ToProblem(403);
+            return no.WithStatus(403);
         var file = TemporaryFile.Open();
         SheetTemplate.Write(file, found.Name, [.. (await found.Columns(ct)).Where(column => !column.Rare)]);
         file.Position = 0;
         return TypedResults.File(file, XlsxBook.MediaType, $"{found.Name}导入模板.xlsx");
     }
 
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> WithFaulty(
+    public static async Task<Outcome<FileStreamHttpResult>> WithFaulty(
         string id,
         ImportKinds kinds,
         RegistryDb db,
@@ -26,7 +26,7 @@ internal static class ImportTemplates
     )
     {
         if (await ImportBatch.Mine(id, db, ct) is not { } batch || kinds.Named(batch.Kind) is not { } kind)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var columns = await check.Columns(batch, kind, ct);
         var rows = new List<CheckedRow>();
         await foreach (var row in check.Rows(batch, kind, columns, ct))

@@ -12,22 +12,22 @@ internal static class JudgeImport
         imports.MapGet("/{kind}/suspects", Suspects).Requires(Permission.SignedIn).WithSummary("以前的版本可能存错的监测数据");
     }
 
-    private static async Task<Results<Ok<ImportJudging>, ProblemHttpResult>> Show(string id, RegistryDb db, ImportKinds kinds, CancellationToken ct) =>
-        await KindOf(id, db, kinds, ct) is { } kind ? TypedResults.Ok(await kind.Judging(id, ct)) : Problems.NotFound();
+    private static async Task<Outcome<ImportJudging>> Show(string id, RegistryDb db, ImportKinds kinds, CancellationToken ct) =>
+        await KindOf(id, db, kinds, ct) is { } kind ? await kind.Judging(id, ct) : Refusal.NotFound;
 
-    private static async Task<Results<Ok<ImportJudging>, ProblemHttpResult>> Handle(string id, RegistryDb db, ImportKinds kinds, CancellationToken ct)
+    private static async Task<Outcome<ImportJudging>> Handle(string id, RegistryDb db, ImportKinds kinds, CancellationToken ct)
     {
         if (await KindOf(id, db, kinds, ct) is not { } kind)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!kinds.Allowed(kind.Key)!.Value.Try(out _, out var why))
-            return why.ToProblem(403);
+            return why.WithStatus(403);
         if (!await kind.Holds(id, ct))
-            return Refusal.Of("import-untraced", "这次导入已经撤销，或者是以前的版本导入的。请重新导入原表，导入时选择判定。").ToProblem();
+            return Refusal.Of("import-untraced", "这次导入已经撤销，或者是以前的版本导入的。请重新导入原表，导入时选择判定。");
         await kind.Judge(id, ct);
-        return TypedResults.Ok(await kind.Judging(id, ct));
+        return await kind.Judging(id, ct);
     }
 
-    private static async Task<Results<Ok<IReadOnlyList<SuspectRows>>, ProblemHttpResult>> Suspects(
+    private static async Task<Outcome<IReadOnlyList<SuspectRows>>> Suspects(
         string kind,
         RegistryDb db,
         ImportKinds kinds,
@@ -35,11 +35,11 @@ internal static class JudgeImport
     )
     {
         if (kinds.Named(kind) is not IExportKind export)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!kinds.Allowed(kind)!.Value.Try(out _, out var why))
-            return why.ToProblem(403);
+            return why.WithStatus(403);
         var chosen = await db.Headings.AsNoTracking().Where(heading => heading.Kind == kind).ToListAsync(ct);
-        return TypedResults.Ok(await export.Suspects([.. chosen.Select(each => (each.Heading, each.Column))], ct));
+        return await export.Suspects([.. chosen.Select(each => (each.Heading, each.Column))], ct);
     }
 
     private static async Task<IExportKind?> KindOf(string id, RegistryDb db, ImportKinds kinds, CancellationToken ct) =>

@@ -22,7 +22,7 @@ internal static class SettleImport
     /// <param name="Sheet">Sheet of that row.</param>
     internal sealed record Answer(int Column, string Typed, IReadOnlyList<string> Options, string? Chosen, int? Row = null, string? Sheet = null);
 
-    public static async Task<Results<Ok<ImportEndpoints.View>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<ImportEndpoints.View>> Handle(
         string id,
         Request request,
         ImportKinds kinds,
@@ -32,22 +32,22 @@ internal static class SettleImport
     )
     {
         if (await ImportBatch.Mine(id, db, ct) is not { } batch || kinds.Allowed(batch.Kind) is not { } allowed)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!allowed.Try(out var kind, out var why))
-            return why.ToProblem(403);
+            return why.WithStatus(403);
         if (request.Answers.Count > MaxAnswers)
-            return Refusal.OfField("import-answer", "answers", $"一次最多选定{MaxAnswers}种写法，请分几次选。").ToProblem();
+            return Refusal.OfField("import-answer", "answers", $"一次最多选定{MaxAnswers}种写法，请分几次选。");
         if (request.Answers.Any(answer => answer is null || (answer.Chosen is { } chosen && !answer.Options.Contains(chosen))))
-            return Refusal.OfField("import-answer", "answers", "请从列出的选项中选择。").ToProblem();
+            return Refusal.OfField("import-answer", "answers", "请从列出的选项中选择。");
         // Rows that are being taken must not be written back.
         if (!await ImportBatch.Claim(id, db, ct))
-            return ImportBatch.Busy.ToProblem();
+            return ImportBatch.Busy;
         try
         {
             await Apply(batch, kind, request.Answers, "选定", db, check, ct);
             var found = await check.Run(batch, kind, ct);
             found = await Remember(batch, kind, found, request.Remember, db, ct);
-            return TypedResults.Ok(ImportEndpoints.View.Of((await ImportBatch.Mine(id, db, ct))!, kind, found, [], []));
+            return ImportEndpoints.View.Of((await ImportBatch.Mine(id, db, ct))!, kind, found, [], []);
         }
         finally
         {

@@ -21,7 +21,7 @@ internal static class ShowImportShapes
     /// <param name="Looked">Rows that were looked at: the first 5,000.</param>
     internal sealed record View(string Region, IReadOnlyList<Drawn> Shapes, int Lacking, int Looked);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<View>> Handle(
         string id,
         ImportKinds kinds,
         RegistryDb db,
@@ -30,15 +30,15 @@ internal static class ShowImportShapes
     )
     {
         if (await ImportBatch.Mine(id, db, ct) is not { } batch || kinds.Named(batch.Kind) is not { } kind)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var columns = await kind.Columns(ct);
         if (CornerTables.ShapeColumn(columns) < 0 && columns.All(column => column.Title != "经度"))
-            return TypedResults.Ok(new View(batch.Division, [], 0, 0));
+            return new View(batch.Division, [], 0, 0);
         var rows = await check.Rows(batch, kind, columns, ct).Take(CheckImport.MaxShown).ToListAsync(ct);
         var placed = rows.FindAll(row => row.Drawn is not null);
         var max = Math.Max(50, CornersOfAll / Math.Max(1, placed.Count));
         var shapes = placed.ConvertAll(row => Of(new(row.Row.Place(), row.Drawn!.Name, row.IsGood, null, null, null), row.Drawn.Geometry, max));
-        return TypedResults.Ok(new View(batch.Division, shapes, rows.Count - placed.Count, rows.Count));
+        return new View(batch.Division, shapes, rows.Count - placed.Count, rows.Count);
     }
 
     // A surveyed border is thinned for the picture alone.

@@ -35,7 +35,7 @@ internal static class UndoImport
     internal sealed record Lines(int Count, IReadOnlyList<UndoLine> Named);
 
     /// <summary>Says what taking it back would do, of its last rows where it has more than a check shows.</summary>
-    public static async Task<Results<Ok<Undone>, ProblemHttpResult>> Preview(
+    public static async Task<Outcome<Undone>> Preview(
         string id,
         RegistryDb db,
         ImportKinds kinds,
@@ -44,7 +44,7 @@ internal static class UndoImport
     )
     {
         if (await Find(id, db, kinds, ct) is not var (_, kind))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (NotHis(kind, db, kinds) is { } refused)
             return refused;
         var report = new UndoReport();
@@ -53,10 +53,10 @@ internal static class UndoImport
         else
             await new UndoTraces(kind.Db, rules).Run(id, null, CheckImport.MaxShown, null, report, ct);
         await kind.Db.DiscardChanges();
-        return TypedResults.Ok(Undone.Of(report));
+        return Undone.Of(report);
     }
 
-    public static async Task<Results<Ok<Undone>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Undone>> Handle(
         string id,
         Request request,
         RegistryDb db,
@@ -71,15 +71,15 @@ internal static class UndoImport
     )
     {
         if (await Find(id, db, kinds, ct) is not var (batch, kind))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (NotHis(kind, db, kinds) is { } refused)
             return refused;
         if (kind is IAccountImport && await ConfirmIdentity.Owed(sessions, policies, db.Now, ct) is { } owed)
             return owed;
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (!await ImportBatch.Claim(id, db, ct))
-            return ImportBatch.Busy.ToProblem();
+            return ImportBatch.Busy;
         var (report, undo) = (new UndoReport(), new UndoTraces(kind.Db, rules));
         try
         {
@@ -103,7 +103,7 @@ internal static class UndoImport
                 if (!undo.Wrote && request.From is null && report.Next is null)
                     return Nothing(report);
             }
-            return TypedResults.Ok(Undone.Of(report));
+            return Undone.Of(report);
         }
         finally
         {
@@ -130,19 +130,18 @@ internal static class UndoImport
     private static async Task<bool> IsTraced(string id, IImportKind kind, RegistryDb db, CancellationToken ct) =>
         kind is IExportKind export && !await export.Holds(id, ct) && await db.Set<ChangeTrace>().AnyAsync(trace => trace.ImportId == id, ct);
 
-    private static ProblemHttpResult Nothing(UndoReport report) =>
+    private static Refusal Nothing(UndoReport report) =>
         Refusal
             .Of(
                 "import-untraced",
                 report.KeptRows.Count is > 0 and var kept ? $"这次导入已经撤销过，保留的{kept}行仍然不能撤销。" : "这次导入没有可以撤销的内容，或者已经撤销。"
-            )
-            .ToProblem();
+            );
 
     private static async Task<(ImportBatch Batch, IImportKind Kind)?> Find(string id, RegistryDb db, ImportKinds kinds, CancellationToken ct) =>
         await PastImports.OfColleagues(db, kinds).SingleOrDefaultAsync(b => b.Id == id, ct) is { } batch && kinds.Named(batch.Kind) is { } kind
             ? (batch, kind)
             : null;
 
-    private static ProblemHttpResult? NotHis(IImportKind kind, RegistryDb db, ImportKinds kinds) =>
-        kinds.Enters(kind) ? null : Refusal.Of("no-duty", $"当前岗位“{db.Caller.PostTitle}”不能撤销这次导入，请换用导入时的岗位。").ToProblem(403);
+    private static Refusal? NotHis(IImportKind kind, RegistryDb db, ImportKinds kinds) =>
+        kinds.Enters(kind) ? null : Refusal.Of("no-duty", $"当前岗位“{db.Caller.PostTitle}”不能撤销这次导入，请换用导入时的岗位。").WithStatus(403);
 }

@@ -15,7 +15,7 @@ internal static class UploadImport
     /// <param name="changes">Rows about what is stored already change it.</param>
     /// <param name="sheet">Name of the sheet that head and mapping speak of; that whose headings fit best when missing.</param>
     /// <param name="remember">False reads the file by the mapping without keeping that for the next.</param>
-    public static async Task<Results<Ok<ImportEndpoints.View>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<ImportEndpoints.View>> Handle(
         string kind,
         IFormFile file,
         [FromForm] int? head,
@@ -34,31 +34,31 @@ internal static class UploadImport
     )
     {
         if (kinds.Allowed(kind) is not { } allowed)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!allowed.Try(out var found, out var why))
-            return why.ToProblem(403);
+            return why.WithStatus(403);
         IReadOnlyList<HeadingChoice>? choices = null;
         if (
             !ImportColumns.Given(given).Try(out var common, out why)
             || (!string.IsNullOrWhiteSpace(mapping) && !ImportColumns.Choices(mapping).Try(out choices, out why))
         )
-            return why.ToProblem();
+            return why;
         var (columns, sent) = (await found.Columns(ct), ImportColumns.Sent(file, request));
         if (found is IExportKind && sent.Count > 1)
-            return Refusal.Of("import-too-many", "几个监测数据文件请作为一批上传。").ToProblem();
+            return Refusal.Of("import-too-many", "几个监测数据文件请作为一批上传。");
         var reader = await ImportSheets.For(found, columns, db, sources, ct);
         if (
             !(await ImportColumns.Tables(sent, columns, ct)).Try(out var tables, out why)
             || !(await reader.Choose(tables, file.FileName, new(sheet, head, choices))).Try(out var sheets, out why)
             || !ImportTable.Read(sheets, found, columns, common).Try(out var table, out why)
         )
-            return why.ToProblem();
+            return why;
         if (found is IAccountImport && table.Rows.Count > ImportPart.Max)
-            return Refusal.Of("import-too-many", $"一次最多导入{ImportPart.Max}人，现为{table.Rows.Count}行。请按单位分成几个文件。").ToProblem();
+            return Refusal.Of("import-too-many", $"一次最多导入{ImportPart.Max}人，现为{table.Rows.Count}行。请按单位分成几个文件。");
         StoredFile? kept = null;
         await using var content = file.OpenReadStream();
         if (found is IExportKind && !(await store.Keep(content, file.FileName, db.Caller.DivisionCode, null, ct)).Try(out kept, out why))
-            return why.ToProblem();
+            return why;
         if (choices is not null && remember != false)
         {
             await ImportLayout.Keep(db, kind, sheets.First, ct);
@@ -72,7 +72,7 @@ internal static class UploadImport
         db.ChangeTracker.Clear();
         var checks = await SettleImport.AsRemembered(batch, found, db, check, ct);
         List<string> strange = [.. sheets.Read.SelectMany(each => each.Headings).Where(h => h.Column is null).Select(h => h.Place).Distinct()];
-        return TypedResults.Ok(ImportEndpoints.View.Of(batch, found, checks, strange, table.Left));
+        return ImportEndpoints.View.Of(batch, found, checks, strange, table.Left);
     }
 
     /// <summary>Adds a batch with its rows to the pending changes.</summary>

@@ -12,7 +12,7 @@ internal static class LabelActions
     /// <param name="Sources">How many the caller may see that bear it now.</param>
     internal sealed record Row(string Id, string Name, string Note, LabelRule Rule, int Sources, string MadeBy, DateTimeOffset MadeAt, long Version);
 
-    internal sealed record Form([FormField("标签名称", MaxLength = 20)] string Name, [FormField("说明", Optional = true)] string? Note, LabelRule Rule, long Version = 0);
+    internal sealed record Form([FormField("标签名称", MaxLength = 20)] string Name, [FormField("说明", Optional = true)] string? Note, LabelRule Rule, long Version = 0) : IRequest;
 
     public static void Map(RouteGroupBuilder labels)
     {
@@ -49,12 +49,13 @@ internal static class LabelActions
         return labels.ConvertAll(l => new Row(l.Id, l.Name, l.Note, l.Rule, bearers.GetValueOrDefault(l.Id), l.MadeBy, l.MadeAt, l.Version));
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Make(Form form, RegistryDb db, PutLabels put, LiveSignals live, CancellationToken ct)
+    [Signals("labels")]
+    private static async Task<Outcome<Saved>> Make(Form form, RegistryDb db, PutLabels put, CancellationToken ct)
     {
         if (await Fault(form, null, db, ct) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (await db.Labels.CountAsync(ct) >= Max)
-            return Refusal.Of("label-many", $"标签已有{Max}个，请先删除不用的。").ToProblem();
+            return Refusal.Of("label-many", $"标签已有{Max}个，请先删除不用的。");
         var label = new Label
         {
             Id = NewId.Make(),
@@ -66,50 +67,36 @@ internal static class LabelActions
         };
         db.Add(label);
         await put.Put(label, new AuditRecord("label.make", "label", label.Id, $"新建标签“{label.Name}”"), ct);
-        live.Raise("labels");
-        return TypedResults.Ok(new Saved(label.Id, label.Version, []));
+        return new Saved(label.Id, label.Version, []);
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Change(
-        string id,
-        Form form,
-        RegistryDb db,
-        PutLabels put,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("labels")]
+    private static async Task<Outcome<Saved>> Change([ById<RegistryDb>(ChecksVersion = true)] Label label, Form form, RegistryDb db, PutLabels put, CancellationToken ct)
     {
-        if (await db.Labels.SingleOrDefaultAsync(l => l.Id == id, ct) is not { } label)
-            return Problems.NotFound();
-        if (await Fault(form, id, db, ct) is { } fault)
-            return fault.ToProblem();
-        db.ExpectVersion(label, form.Version);
+        if (await Fault(form, label.Id, db, ct) is { } fault)
+            return fault;
         var before = label.Name;
         (label.Name, label.Note, label.Rule) = (form.Name.Trim(), form.Note?.Trim() ?? "", form.Rule);
-        var audit = new AuditRecord("label.change", "label", id, $"修改标签“{label.Name}”");
+        var audit = new AuditRecord("label.change", "label", label.Id, $"修改标签“{label.Name}”");
         if (before != label.Name)
         {
             // Conditions ask for a label by its name.
-            foreach (var other in await db.Labels.Where(l => l.Id != id).ToListAsync(ct))
+            foreach (var other in await db.Labels.Where(l => l.Id != label.Id).ToListAsync(ct))
                 if (other.Rule.Tag?.Split(',', StringSplitOptions.TrimEntries) is { } tags && tags.Contains(before))
                     other.Rule = other.Rule with { Tag = string.Join(',', tags.Select(tag => tag == before ? label.Name : tag)) };
             audit = audit.Publish(new LabelRenamed(before, label.Name));
         }
         await put.Put(label, audit, ct);
-        live.Raise("labels");
-        return TypedResults.Ok(new Saved(id, label.Version, []));
+        return new Saved(label.Id, label.Version, []);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, RegistryDb db, LiveSignals live, CancellationToken ct)
+    [Signals("labels", "sources")]
+    private static async Task<Refusal?> Remove([ById<RegistryDb>] Label label, RegistryDb db, CancellationToken ct)
     {
-        if (await db.Labels.SingleOrDefaultAsync(l => l.Id == id, ct) is not { } label)
-            return Problems.NotFound();
-        db.RemoveRange(await db.Labelled.Where(l => l.LabelId == id).ToListAsync(ct));
+        db.RemoveRange(await db.Labelled.Where(l => l.LabelId == label.Id).ToListAsync(ct));
         db.Remove(label);
-        await db.Commit(new AuditRecord("label.remove", "label", id, $"删除标签“{label.Name}”"), ct);
-        live.Raise("labels");
-        live.Raise("sources");
-        return TypedResults.NoContent();
+        await db.Commit(new AuditRecord("label.remove", "label", label.Id, $"删除标签“{label.Name}”"), ct);
+        return null;
     }
 
     private static async Task<Refusal?> Fault(Form form, string? self, RegistryDb db, CancellationToken ct) =>

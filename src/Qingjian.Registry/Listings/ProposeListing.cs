@@ -13,7 +13,7 @@ internal static class ProposeListing
 
     internal sealed record Made(string Id);
 
-    public static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Made>> Handle(
         Request request,
         RegistryDb db,
         ListLaw law,
@@ -23,15 +23,15 @@ internal static class ProposeListing
     )
     {
         if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == request.EnterpriseId, ct) is not { } source)
-            return Refusal.OfField("listing-source", "enterpriseId", "请选择管辖范围内的企业。").ToProblem();
+            return Refusal.OfField("listing-source", "enterpriseId", "请选择管辖范围内的企业。");
         if (source.Merged() is { } merged)
-            return merged.ToProblem();
+            return merged;
         if (law.Find(request.List) is not { } list)
-            return Refusal.OfField("listing-list", "list", "请选择名单。").ToProblem();
+            return Refusal.OfField("listing-list", "list", "请选择名单。");
         if (list.Categories.Count > 0 && list.CategoryOf(request.Category) is null)
-            return Refusal.OfField("listing-category", "category", $"请选择类别：{string.Join('、', list.Categories)}。").ToProblem();
+            return Refusal.OfField("listing-category", "category", $"请选择类别：{string.Join('、', list.Categories)}。");
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var category = list.CategoryOf(request.Category) ?? "";
         await db.ClaimUnique(["listing", source.Id, list.Code, category], ct);
         if (
@@ -44,9 +44,9 @@ internal static class ProposeListing
                 ct
             )
         )
-            return Refusal.OfField("listing-double", "enterpriseId", $"“{source.Name}”已在{list.Name}中，或者正在审核。").ToProblem();
+            return Refusal.OfField("listing-double", "enterpriseId", $"“{source.Name}”已在{list.Name}中，或者正在审核。");
         if (await grounds.Barring(list, source.Id, ct) is { } why)
-            return Refusal.OfField("listing-ground", "enterpriseId", $"“{source.Name}”不符合{list.Name}的条件：{why}。").ToProblem();
+            return Refusal.OfField("listing-ground", "enterpriseId", $"“{source.Name}”不符合{list.Name}的条件：{why}。");
         var listing = new Listing
         {
             Id = NewId.Make(),
@@ -61,6 +61,6 @@ internal static class ProposeListing
             ProposedBy = db.Caller.PersonId,
         };
         await workflow.Commit(listing, workflow.BeginCreate(listing, "propose", $"提出列入{listing.ListName}", ct));
-        return TypedResults.Ok(new Made(listing.Id));
+        return new Made(listing.Id);
     }
 }

@@ -11,14 +11,7 @@ internal static class ShowGrounds
     /// <param name="Deeds">On record; none speaks for the source.</param>
     internal sealed record View(string Name, int Days, IReadOnlyList<Deed> Deeds);
 
-    public static async Task<Results<Ok<List<View>>, ProblemHttpResult>> Handle(string id, RegistryDb db, ListLaw law, Grounds grounds, CancellationToken ct)
-    {
-        if (await db.Listings.AsNoTracking().SingleOrDefaultAsync(l => l.Id == id, ct) is not { } listing)
-            return Problems.NotFound();
-        return TypedResults.Ok<List<View>>(
-            law.Find(listing.List) is { } list
+    public static async Task<Outcome<List<View>>> Handle([ById<RegistryDb>] Listings.Listing listing, RegistryDb db, ListLaw law, Grounds grounds, CancellationToken ct) => (List<View>)(law.Find(listing.List) is { } list
                 ? [.. (await grounds.Of(list, listing.EnterpriseId!, db.Today, ct)).Select(each => new View(each.Ground.Name, each.Ground.Days, each.Deeds))]
-                : []
-        );
-    }
+                : []);
 }

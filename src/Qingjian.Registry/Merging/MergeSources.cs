@@ -14,37 +14,26 @@ internal static class MergeSources
     /// <param name="SamePlant">They are one plant, although the same company has a permit for each.</param>
     internal sealed record Request(string IntoId, [FormField("合并理由", MaxLength = 500)] string Reason, bool SamePlant = false);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
-        string id,
-        Request request,
-        RegistryDb db,
-        StationSnapshot stations,
-        MoveSource move,
-        WatchListings lists,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    public static async Task<Refusal?> Handle(string id, [Validated] Request request, RegistryDb db, StationSnapshot stations, MoveSource move, WatchListings lists, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (await db.Enterprises.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } doubled)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (id == request.IntoId || await db.Enterprises.SingleOrDefaultAsync(e => e.Id == request.IntoId, ct) is not { } kept)
-            return Refusal.OfField("merge-into", "intoId", "请选择管辖范围内的另一家企业。").ToProblem();
+            return Refusal.OfField("merge-into", "intoId", "请选择管辖范围内的另一家企业。");
         if (doubled.MergedInto is not null || kept.MergedInto is not null)
-            return Refusal.OfField("merge-merged", "intoId", "已经合并过的档案不能再合并。").ToProblem();
+            return Refusal.OfField("merge-merged", "intoId", "已经合并过的档案不能再合并。");
         if (!request.SamePlant && kept is { CreditCode: not null, PermitNo: not null } && doubled.CreditCode == kept.CreditCode && doubled.PermitNo is not null)
             return Refusal
-                .OfField("merge-plants", "samePlant", "两份档案各有排污许可证，是同一单位的两个厂区，一般不应合并；确实是同一个厂区的，请勾选确认。")
-                .ToProblem();
+                .OfField("merge-plants", "samePlant", "两份档案各有排污许可证，是同一单位的两个厂区，一般不应合并；确实是同一个厂区的，请勾选确认。");
         var codes = await db.Outlets.Where(o => o.EnterpriseId == id).Select(o => o.Code).ToListAsync(ct);
         if (await db.Outlets.Where(o => o.EnterpriseId == kept.Id && codes.Contains(o.Code)).Select(o => o.Code).FirstOrDefaultAsync(ct) is { } code)
-            return Refusal.OfField("merge-outlet", "intoId", $"两份档案都有排放口{code}，请先改为不同的编号，再合并。").ToProblem();
+            return Refusal.OfField("merge-outlet", "intoId", $"两份档案都有排放口{code}，请先改为不同的编号，再合并。");
 
         FillGaps(doubled, kept);
         var creditCode = kept.CreditCode ?? doubled.CreditCode;
         if ((await SisterPlants.Of(creditCode, db, ct)).Exists(e => e.Id != id && e.Id != kept.Id && Plants.AreOne(e, kept)))
-            return Refusal.OfField("merge-third", "intoId", "合并后会与同一信用代码的另一个厂区重复，请先核对各厂区的名称、地址和排污许可证编号。").ToProblem();
+            return Refusal.OfField("merge-third", "intoId", "合并后会与同一信用代码的另一个厂区重复，请先核对各厂区的名称、地址和排污许可证编号。");
         await Parts(doubled, kept, db, ct);
         (doubled.State, doubled.MergedInto, doubled.CreditCode) = (EnterpriseState.Closed, kept.Id, null);
         // Labels are put anew by their conditions.
@@ -64,8 +53,7 @@ internal static class MergeSources
         await db.Commit(audit.Publish(new SourceChanged(kept.Id, null, null)).Publish(new SourcesMerged(kept.Id)), ct);
         await lists.Look(db.Listings.Where(l => l.EnterpriseId == kept.Id), ct);
         await stations.RefreshOf(kept.Id, ct);
-        live.Raise("sources");
-        return TypedResults.NoContent();
+        return null;
     }
 
     // What only the doubled file knows is not lost with it.

@@ -20,7 +20,7 @@ internal static class ExportSource
 
     /// <param name="id">Source.</param>
     /// <param name="on">A past Beijing day: the file as the house knew it when that day ended.</param>
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(
+    private static async Task<Outcome<FileContentHttpResult>> Docx(
         string id,
         DateOnly? on,
         SourceDossier dossier,
@@ -38,7 +38,7 @@ internal static class ExportSource
 
     /// <param name="id">Source.</param>
     /// <param name="on">A past Beijing day: the file as the house knew it when that day ended.</param>
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(
+    private static async Task<Outcome<FileContentHttpResult>> Pdf(
         string id,
         DateOnly? on,
         SourceDossier dossier,
@@ -53,7 +53,7 @@ internal static class ExportSource
             return problem!;
         var docx = PaperWriter.Write(paper, PaperLook.Report, clock.GetUtcNow());
         if (!(await converter.Convert(docx, Convert.ToHexStringLower(SHA256.HashData(docx)), ct)).Try(out var pdf, out var why))
-            return why.ToProblem(StatusCodes.Status503ServiceUnavailable);
+            return why.WithStatus(StatusCodes.Status503ServiceUnavailable);
         await auditTrail.Record(Exported(id, paper), ct);
         return TypedResults.File(pdf, "application/pdf", $"{paper.Title}.pdf");
     }

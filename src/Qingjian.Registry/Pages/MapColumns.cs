@@ -43,7 +43,7 @@ internal static class MapColumns
         sources.MapGet("/map/columns", Handle).Requires(Permission.ReadSources).WithSummary("地图上的企业，按列给出，适合大范围");
 
     // box: west, south, east, north in degrees with commas between; only the sources inside, all by name.
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<View>> Handle(
         [AsParameters] ListQuery query,
         [AsParameters] SourceFilter filter,
         string? box,
@@ -57,7 +57,7 @@ internal static class MapColumns
         if (box is not null)
         {
             if (Degrees(box) is not [var west, var south, var east, var north])
-                return Refusal.Of("box-unreadable", "范围看不懂。请依次写西、南、东、北四个经纬度，用逗号隔开。").ToProblem();
+                return Refusal.Of("box-unreadable", "范围看不懂。请依次写西、南、东、北四个经纬度，用逗号隔开。");
             sources = sources.Where(e => e.Latitude >= south && e.Latitude <= north && e.Longitude >= west && e.Longitude <= east);
         }
         // In no order: the store would sort whole rows, or jump through its table for each name.
@@ -67,7 +67,7 @@ internal static class MapColumns
             .Take(Max + 1)
             .ToListAsync(ct);
         if (found.Count > Max)
-            return Refusal.Of("too-many-for-map", "一张图一次最多显示 30 万家。请先在页面上方选择一个地区。").ToProblem();
+            return Refusal.Of("too-many-for-map", "一张图一次最多显示 30 万家。请先在页面上方选择一个地区。");
 
         var condition = await conditions.Of([.. found.Select(row => row.Id)], ct);
         var codes = found.Select(row => row.Division).Distinct().ToList();
@@ -94,7 +94,7 @@ internal static class MapColumns
                     [.. placed.Select(row => Millionths(row.Latitude!.Value))]
                 );
             });
-        return TypedResults.Ok(new View([.. groups], [.. codes.Select(divisions.NameOf)], MapSources.Region(query, db.Caller, codes)));
+        return new View([.. groups], [.. codes.Select(divisions.NameOf)], MapSources.Region(query, db.Caller, codes));
     }
 
     private static double[]? Degrees(string text)

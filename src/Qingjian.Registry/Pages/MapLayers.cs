@@ -12,7 +12,7 @@ internal static class MapLayers
 
     public static void Map(RouteGroupBuilder sources) => sources.MapGet("/map/layers/{key}", Handle).Requires(Permission.FindSources).WithSummary("地图的一个图层");
 
-    private static async Task<Results<Ok<Layer>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Layer>> Handle(
         string key,
         string? division,
         IEnumerable<IMapLayer> layers,
@@ -21,7 +21,7 @@ internal static class MapLayers
     )
     {
         if (layers.FirstOrDefault(each => each.Key == key && db.Caller.May(each.Duty)) is not { } layer)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var marks = await layer.Marks(ct);
         var ids = marks.Select(mark => mark.EnterpriseId).OfType<string>().Distinct().ToList();
         var sources = await db
@@ -47,6 +47,6 @@ internal static class MapLayers
             else
                 without++;
         }
-        return TypedResults.Ok(new Layer(placed, without));
+        return new Layer(placed, without);
     }
 }

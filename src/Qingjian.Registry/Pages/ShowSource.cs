@@ -143,7 +143,7 @@ internal static class ShowSource
 
     /// <param name="id">Source.</param>
     /// <param name="on">A past Beijing day: the file as the house knew it when that day ended, with the limits that held on it.</param>
-    internal static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(
+    internal static async Task<Outcome<View>> Handle(
         string id,
         DateOnly? on,
         RegistryDb db,
@@ -156,12 +156,12 @@ internal static class ShowSource
     )
     {
         if (!await db.Enterprises.AnyAsync(e => e.Id == id, ct))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var day = on ?? db.Today;
         if (day > db.Today)
-            return Refusal.OfField("source-future", "on", $"{day:yyyy年M月d日}还没有到，请选择今天以前的日期。").ToProblem();
+            return Refusal.OfField("source-future", "on", $"{day:yyyy年M月d日}还没有到，请选择今天以前的日期。");
         if (await SourceRows.Read(db, id, on is null ? null : BeijingTime.EndOf(day), ct) is not { } file)
-            return Refusal.OfField("source-not-yet", "on", $"{day:yyyy年M月d日}还没有登记，请选择晚一些的日期。").ToProblem();
+            return Refusal.OfField("source-not-yet", "on", $"{day:yyyy年M月d日}还没有登记，请选择晚一些的日期。");
         var (e, outlets) = (file.Enterprise, file.Outlets);
         var exempting = lists.Now.Where(list => list.ExemptsVisit).Select(list => list.Code).ToList();
         var monitors = await db.Monitors.AsNoTracking().Where(m => m.EnterpriseId == id).OrderBy(m => m.State).ThenBy(m => m.Mn).ToListAsync(ct);
@@ -273,7 +273,7 @@ internal static class ShowSource
             on is null ? await new PaperLacks(db, kinds).Of(e, ct) : [],
             [.. (await db.EarlierStates(e, ct)).Select(before => before.Name).Except([e.Name])]
         );
-        return TypedResults.Ok(db.Caller.May(Permission.ReadSources) ? view : ToReportOn(view, Conditions.Of(e.State, e.Kind, kinds.Now)));
+        return db.Caller.May(Permission.ReadSources) ? view : ToReportOn(view, Conditions.Of(e.State, e.Kind, kinds.Now));
     }
 
     // What stands on its gate and on the signs of its outlets.
@@ -296,13 +296,13 @@ internal static class ShowSource
         };
 
     // Personal data are masked inside the office too; who looks says why, and the trail keeps it.
-    private static async Task<Results<Ok<Contact>, ProblemHttpResult>> Unmask(string id, Asking request, RegistryDb db, CancellationToken ct)
+    private static async Task<Outcome<Contact>> Unmask(string id, Asking request, RegistryDb db, CancellationToken ct)
     {
         if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } e)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (string.IsNullOrWhiteSpace(request.Reason))
-            return Refusal.OfField("reason-missing", "reason", "请填写查看联系方式的事由。").ToProblem();
+            return Refusal.OfField("reason-missing", "reason", "请填写查看联系方式的事由。");
         await db.Commit(new AuditRecord("source.contact", "source", id, "查看联系方式") { Reason = request.Reason.Trim() }, ct);
-        return TypedResults.Ok(new Contact(e.ContactName, e.ContactPhone));
+        return new Contact(e.ContactName, e.ContactPhone);
     }
 }

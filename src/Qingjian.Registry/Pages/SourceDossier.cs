@@ -24,13 +24,12 @@ internal sealed class SourceDossier(
     /// <param name="id">Source.</param>
     /// <param name="on">A past Beijing day; now when null.</param>
     /// <param name="ct">Cancels.</param>
-    public async Task<(PaperContent? Paper, ProblemHttpResult? Problem)> Of(string id, DateOnly? on, CancellationToken ct)
+    public async Task<(PaperContent? Paper, Refusal? Problem)> Of(string id, DateOnly? on, CancellationToken ct)
     {
-        var shown = (await ShowSource.Handle(id, on, db, divisions, rules, conditions, law, lists, ct)).Result;
-        if (shown is not Ok<ShowSource.View> { Value: { } file })
-            return (null, (ProblemHttpResult)shown);
-        var entries = ((Ok<List<ReadEntries.View>>)(await ReadEntries.Handle(id, on, db, law, files, bodies, ct)).Result).Value!;
-        var history = ((Ok<List<SourceHappening>>)(await SourceHistory.Handle(id, on, db, rooms, ct)).Result).Value!;
+        if (!(await ShowSource.Handle(id, on, db, divisions, rules, conditions, law, lists, ct)).Try(out var file, out var refusal))
+            return (null, refusal);
+        var entries = (await ReadEntries.Handle(id, on, db, law, files, bodies, ct)).Result();
+        var history = (await SourceHistory.Handle(id, on, db, rooms, ct)).Result();
         var agency = (await officers.OrganisationFor(file.Division, OrganisationKind.Bureau, ct))?.Name ?? "生态环境局";
         var day = on ?? db.Today;
 

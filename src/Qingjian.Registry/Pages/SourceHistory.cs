@@ -21,7 +21,7 @@ internal static class SourceHistory
 
     /// <param name="id">Source.</param>
     /// <param name="on">A past Beijing day: nothing that came after it.</param>
-    internal static async Task<Results<Ok<List<SourceHappening>>, ProblemHttpResult>> Handle(
+    internal static async Task<Outcome<List<SourceHappening>>> Handle(
         string id,
         DateOnly? on,
         RegistryDb db,
@@ -30,7 +30,7 @@ internal static class SourceHistory
     )
     {
         if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } enterprise)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         DateTimeOffset? until = on is { } day ? BeijingTime.EndOf(day) : null;
         var lines = await Changes(enterprise, until, db, ct);
         foreach (var room in rooms)
@@ -53,11 +53,11 @@ internal static class SourceHistory
                 )
             );
         }
-        return TypedResults.Ok(lines.OrderByDescending(line => line.At).Take(Max).ToList());
+        return lines.OrderByDescending(line => line.At).Take(Max).ToList();
     }
 
     /// <summary>未办结: what waits for somebody, today or at the end of a past day.</summary>
-    private static async Task<Results<Ok<IReadOnlyList<OpenMatter>>, ProblemHttpResult>> Open(
+    private static async Task<Outcome<IReadOnlyList<OpenMatter>>> Open(
         string id,
         DateOnly? on,
         RegistryDb db,
@@ -66,9 +66,9 @@ internal static class SourceHistory
     )
     {
         if (!await db.Enterprises.AnyAsync(e => e.Id == id, ct))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         List<string> types = [.. rooms.SelectMany(room => room.Matters).Where(matter => db.Caller.May(matter.Value)).Select(matter => matter.Key)];
-        return TypedResults.Ok(await db.OpenOf(id, types, on is { } day ? BeijingTime.EndOf(day) : null, ct));
+        return await db.OpenOf(id, types, on is { } day ? BeijingTime.EndOf(day) : null, ct);
     }
 
     private static async Task<List<SourceHappening>> Changes(Enterprise enterprise, DateTimeOffset? until, RegistryDb db, CancellationToken ct)

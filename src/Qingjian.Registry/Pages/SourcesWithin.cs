@@ -70,7 +70,7 @@ internal static class SourcesWithin
         sources.MapGet("/within/export", Export).Requires(Permission.ReadSources);
     }
 
-    private static async Task<Results<Ok<Page<Row>>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Page<Row>>> Handle(
         [AsParameters] Asked asked,
         [AsParameters] ListQuery query,
         [AsParameters] SourceFilter filter,
@@ -81,15 +81,15 @@ internal static class SourcesWithin
     )
     {
         if (Reach.Read(asked.Within) is not { } reach)
-            return NoReach.ToProblem();
+            return NoReach;
         if (!asked.HasWind(out var wind))
-            return NoWind.ToProblem();
+            return NoWind;
         var found = await Find(asked, reach, wind, query, filter, db, divisions, conditions, ct);
         var counts = found.CountBy(row => row.Condition).ToDictionary();
-        return TypedResults.Ok(Standing(found, asked).ToPage(query, counts));
+        return Standing(found, asked).ToPage(query, counts);
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
+    private static async Task<Outcome<FileStreamHttpResult>> Export(
         [AsParameters] Asked asked,
         [AsParameters] ListQuery query,
         [AsParameters] SourceFilter filter,
@@ -101,9 +101,9 @@ internal static class SourcesWithin
     )
     {
         if (Reach.Read(asked.Within) is not { } reach)
-            return NoReach.ToProblem();
+            return NoReach;
         if (!asked.HasWind(out var wind))
-            return NoWind.ToProblem();
+            return NoWind;
         var rows = Standing(await Find(asked, reach, wind, query, filter, db, divisions, conditions, ct), asked);
         var scope = query.Scope is { } words ? $"{reach.Words}，{words}" : reach.Words;
         return await sheet.Answer(

@@ -26,21 +26,13 @@ internal static class CertificateActions
         people.MapPut("/{id}/certificates/{certificateId}", Edit).Requires(Permission.ManagePeople).WithSummary("修改执法证件");
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(
-        string id,
-        Form form,
-        RegistryDb db,
-        Divisions divisions,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people")]
+    private static async Task<Outcome<Saved>> Register([ById<RegistryDb>] Person person, Form form, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
-        if (await db.People.SingleOrDefaultAsync(p => p.Id == id, ct) is not { } person)
-            return Problems.NotFound();
         var certificate = new Certificate
         {
             Id = NewId.Make(),
-            PersonId = id,
+            PersonId = person.Id,
             Number = "",
             Issuer = "",
             Area = "",
@@ -48,10 +40,10 @@ internal static class CertificateActions
         List<Refusal> faults = [];
         await Put(form, certificate, db, divisions, faults, ct);
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         db.Certificates.Add(certificate);
         await db.Commit(
-            new AuditRecord("certificate.register", "person", id, $"登记{person.Name}的执法证{certificate.Number}").AddEvidence(
+            new AuditRecord("certificate.register", "person", person.Id, $"登记{person.Name}的执法证{certificate.Number}").AddEvidence(
                 "config",
                 new
                 {
@@ -62,22 +54,14 @@ internal static class CertificateActions
             ),
             ct
         );
-        live.Raise("people");
-        return TypedResults.Ok(new Saved(certificate.Id, certificate.Version, []));
+        return new Saved(certificate.Id, certificate.Version, []);
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Edit(
-        string id,
-        string certificateId,
-        Form form,
-        RegistryDb db,
-        Divisions divisions,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people")]
+    private static async Task<Outcome<Saved>> Edit(string id, string certificateId, Form form, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
         if (await db.Certificates.SingleOrDefaultAsync(c => c.Id == certificateId && c.PersonId == id, ct) is not { } certificate)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         List<Refusal> faults = [];
         var stopped =
             (form.SuspendedFrom, form.RevokedOn) != (certificate.SuspendedFrom, certificate.RevokedOn) && (form.SuspendedFrom ?? form.RevokedOn) is not null;
@@ -85,7 +69,7 @@ internal static class CertificateActions
             faults.Add("reason", "暂扣或者吊销执法证请填写原因。");
         await Put(form, certificate, db, divisions, faults, ct);
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         db.Entry(certificate).Property(c => c.Version).OriginalValue = form.Version;
         db.Entry(certificate).State = EntityState.Modified;
         var what =
@@ -93,8 +77,7 @@ internal static class CertificateActions
             : form.SuspendedFrom is not null && stopped ? "暂扣"
             : "修改";
         await db.Commit(new AuditRecord("certificate.edit", "person", id, $"{what}执法证{certificate.Number}") { Reason = form.Reason?.Trim() }, ct);
-        live.Raise("people");
-        return TypedResults.Ok(new Saved(certificateId, certificate.Version, []));
+        return new Saved(certificateId, certificate.Version, []);
     }
 
     private static async Task Put(Form form, Certificate row, RegistryDb db, Divisions divisions, List<Refusal> faults, CancellationToken ct)

@@ -142,13 +142,8 @@ internal static class OrganisationActions
         ];
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(
-        Form form,
-        RegistryDb db,
-        Divisions divisions,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people", "place")]
+    private static async Task<Outcome<Saved>> Register(Form form, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
         var row = new Organisation
         {
@@ -160,39 +155,27 @@ internal static class OrganisationActions
         List<Refusal> faults = [];
         await Put(form, row, db, divisions, faults, ct);
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         db.Organisations.Add(row);
         await db.Commit(new AuditRecord("organisation.register", "organisation", row.Id, $"登记机构{row.Name}"), ct);
-        live.Raise("people");
-        live.Raise("place");
-        return TypedResults.Ok(new Saved(row.Id, row.Version, []));
+        return new Saved(row.Id, row.Version, []);
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Edit(
-        string id,
-        Form form,
-        RegistryDb db,
-        Divisions divisions,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people", "place")]
+    private static async Task<Outcome<Saved>> Edit([ById<RegistryDb>] Organisation row, Form form, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
-        if (await db.Organisations.SingleOrDefaultAsync(o => o.Id == id, ct) is not { } row)
-            return Problems.NotFound();
         List<Refusal> faults = [];
         var before = row.Division;
         await Put(form, row, db, divisions, faults, ct);
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         db.Entry(row).Property(o => o.Version).OriginalValue = form.Version;
         db.Entry(row).State = EntityState.Modified;
         if (row.Division != before)
-            foreach (var person in await db.People.Where(p => p.OrganisationId == id).ToListAsync(ct))
+            foreach (var person in await db.People.Where(p => p.OrganisationId == row.Id).ToListAsync(ct))
                 person.Division = row.Division;
-        await db.Commit(new AuditRecord("organisation.edit", "organisation", id, $"修改机构{row.Name}"), ct);
-        live.Raise("people");
-        live.Raise("place");
-        return TypedResults.Ok(new Saved(id, row.Version, []));
+        await db.Commit(new AuditRecord("organisation.edit", "organisation", row.Id, $"修改机构{row.Name}"), ct);
+        return new Saved(row.Id, row.Version, []);
     }
 
     private static async Task Put(Form form, Organisation row, RegistryDb db, Divisions divisions, List<Refusal> faults, CancellationToken ct)

@@ -19,32 +19,25 @@ internal static class OrganisationNumbers
         numbers.MapPut("/", Enter).Requires(Permission.ManagePeople).WithSummary("登记机关今年已用的文号");
     }
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Read(string id, RegistryDb db, NumberBook book, CancellationToken ct)
+    private static async Task<Outcome<Answer>> Read(string id, RegistryDb db, NumberBook book, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not { } agency)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var (series, year) = (await book.Of(db, agency, ct), db.Today.Year);
-        return TypedResults.Ok(new Answer(year, await NumberBook.IsChecked(db, agency.Division, ct), series, await book.Unmatched(series, year, ct)));
+        return new Answer(year, await NumberBook.IsChecked(db, agency.Division, ct), series, await book.Unmatched(series, year, ct));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Enter(
-        string id,
-        Request request,
-        RegistryDb db,
-        NumberBook book,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people")]
+    private static async Task<Refusal?> Enter(string id, Request request, RegistryDb db, NumberBook book, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not { } agency)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (agency.DocumentPrefix.Length == 0)
-            return Refusal.Of("no-prefix", $"{agency.Name}还没有文书字头。请先填写并保存，再登记已用的文号。").ToProblem();
+            return Refusal.Of("no-prefix", $"{agency.Name}还没有文书字头。请先填写并保存，再登记已用的文号。");
         if (await book.Enter(db, agency, request.Series, ct) is { } why)
-            return why.ToProblem();
+            return why;
         await db.Commit(new AuditRecord("organisation.numbers", "organisation", id, $"登记{agency.Name}今年已用的文号").AddEvidence("config", request), ct);
-        live.Raise("people");
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static async Task<Agency?> Find(string id, RegistryDb db, CancellationToken ct) =>

@@ -39,7 +39,8 @@ internal static class PersonActions
         people.MapDelete("/{id}/absences/{absenceId}", RemoveAbsence).Requires(Permission.ManagePeople).WithSummary("删除请假或外出记录");
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(Form form, RegistryDb db, LiveSignals live, CancellationToken ct)
+    [Signals("people")]
+    private static async Task<Outcome<Saved>> Register(Form form, RegistryDb db, CancellationToken ct)
     {
         List<Refusal> faults = [];
         var person = new Person
@@ -51,100 +52,76 @@ internal static class PersonActions
         };
         await Put(form, person, db, faults, ct);
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         db.People.Add(person);
         await db.Commit(new AuditRecord("person.register", "person", person.Id, $"登记人员{person.Name}"), ct);
-        live.Raise("people");
-        return TypedResults.Ok(new Saved(person.Id, person.Version, []));
+        return new Saved(person.Id, person.Version, []);
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Edit(
-        string id,
-        Form form,
-        RegistryDb db,
-        SignInDb signIn,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people")]
+    private static async Task<Outcome<Saved>> Edit([ById<RegistryDb>] Person person, Form form, RegistryDb db, SignInDb signIn, CancellationToken ct)
     {
-        if (await db.People.SingleOrDefaultAsync(p => p.Id == id, ct) is not { } person)
-            return Problems.NotFound();
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var (before, was, name) = (await Facts(person, db, ct), person.LeftOn, person.Name);
         await Put(form, person, db, faults, ct);
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
-        if (name != person.Name && Accounts.IsNamesake(db.Caller, id, person.Name) && await signIn.Accounts.AnyAsync(each => each.PersonId == id, ct))
-            return Accounts.OwnName("name").ToProblem();
+            return refusal;
+        if (name != person.Name && Accounts.IsNamesake(db.Caller, person.Id, person.Name) && await signIn.Accounts.AnyAsync(each => each.PersonId == person.Id, ct))
+            return Accounts.OwnName("name");
         if (form.LeftOn is { } last && last != was)
         {
-            if (LastAdministrator.Refuse(await LastAdministrator.Lasting(signIn, ct), post => post.PersonId == id) is { } why)
-                return Refusal.OfField(why.Code, "leftOn", why.Message).ToProblem();
+            if (LastAdministrator.Refuse(await LastAdministrator.Lasting(signIn, ct), post => post.PersonId == person.Id) is { } why)
+                return Refusal.OfField(why.Code, "leftOn", why.Message);
             notes.Add(new("leftOn", LastDay.Effect(last, db.Today)));
         }
         if (was < db.Today && form.LeftOn != was)
-            await LastDay.ForgetSessions(id, signIn, ct);
+            await LastDay.ForgetSessions(person.Id, signIn, ct);
         db.Entry(person).Property(p => p.Version).OriginalValue = form.Version;
         db.Entry(person).State = EntityState.Modified;
         var changes = before
             .Zip(await Facts(person, db, ct))
             .Where(pair => pair.First != pair.Second)
             .Select(pair => $"，{pair.First.Name}由{pair.First.Value}改为{pair.Second.Value}");
-        var audit = new AuditRecord("person.edit", "person", id, $"修改人员{person.Name}{string.Concat(changes)}");
-        await db.Commit(name == person.Name ? audit : audit.Publish(new PersonRenamed(id, name, person.Name)), ct);
+        var audit = new AuditRecord("person.edit", "person", person.Id, $"修改人员{person.Name}{string.Concat(changes)}");
+        await db.Commit(name == person.Name ? audit : audit.Publish(new PersonRenamed(person.Id, name, person.Name)), ct);
         await RenameAccounts(person, signIn, ct);
-        live.Raise("people");
-        return TypedResults.Ok(new Saved(id, person.Version, notes));
+        return new Saved(person.Id, person.Version, notes);
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> AddAbsence(
-        string id,
-        AbsenceForm form,
-        RegistryDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people")]
+    private static async Task<Outcome<Saved>> AddAbsence([ById<RegistryDb>] Person person, AbsenceForm form, RegistryDb db, CancellationToken ct)
     {
-        if (await db.People.SingleOrDefaultAsync(p => p.Id == id, ct) is not { } person)
-            return Problems.NotFound();
         List<Refusal> faults = [];
         var reason = FormFields.ReadRequest(form, faults).Reason;
         if (form.Until < form.From)
             faults.Add("until", "结束日期早于开始日期。");
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         var absence = new Absence
         {
             Id = NewId.Make(),
-            PersonId = id,
+            PersonId = person.Id,
             Reason = reason,
             From = form.From,
             Until = form.Until,
         };
         db.Absences.Add(absence);
         await db.Commit(
-            new AuditRecord("person.absence", "person", id, $"登记{person.Name}{form.From:yyyy-MM-dd}至{form.Until:yyyy-MM-dd}不在岗") { Reason = reason },
+            new AuditRecord("person.absence", "person", person.Id, $"登记{person.Name}{form.From:yyyy-MM-dd}至{form.Until:yyyy-MM-dd}不在岗") { Reason = reason },
             ct
         );
-        live.Raise("people");
-        return TypedResults.Ok(new Saved(absence.Id, person.Version, []));
+        return new Saved(absence.Id, person.Version, []);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> RemoveAbsence(
-        string id,
-        string absenceId,
-        RegistryDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people")]
+    private static async Task<Refusal?> RemoveAbsence(string id, string absenceId, RegistryDb db, CancellationToken ct)
     {
         if (await db.Absences.SingleOrDefaultAsync(a => a.Id == absenceId && a.PersonId == id, ct) is not { } absence)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.Absences.Remove(absence);
         await db.Commit(new AuditRecord("person.absence-removed", "person", id, $"撤销{absence.From:yyyy-MM-dd}起的不在岗登记"), ct);
-        live.Raise("people");
-        return TypedResults.NoContent();
+        return null;
     }
 
     // Time lines and papers name him as his account does.

@@ -48,31 +48,21 @@ internal static class ShowPerson
 
     public static void Map(RouteGroupBuilder people) => people.MapGet("/{id}", Handle).Requires(Permission.ReadPeople).WithSummary("人员详情");
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(
-        string id,
-        RegistryDb db,
-        Divisions divisions,
-        IOptions<RegistryOptions> options,
-        IAssignmentBars bars,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<View>> Handle([ById<RegistryDb>] Person person, RegistryDb db, Divisions divisions, IOptions<RegistryOptions> options, IAssignmentBars bars, CancellationToken ct)
     {
-        if (await db.People.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } person)
-            return Problems.NotFound();
         var day = db.Today;
         var organisation = await db.Organisations.AsNoTracking().SingleOrDefaultAsync(o => o.Id == person.OrganisationId, ct);
-        var certificates = await db.Certificates.AsNoTracking().Where(c => c.PersonId == id).OrderByDescending(c => c.ValidTo).ToListAsync(ct);
-        var absences = await db.Absences.AsNoTracking().Where(a => a.PersonId == id).OrderByDescending(a => a.From).Take(50).ToListAsync(ct);
+        var certificates = await db.Certificates.AsNoTracking().Where(c => c.PersonId == person.Id).OrderByDescending(c => c.ValidTo).ToListAsync(ct);
+        var absences = await db.Absences.AsNoTracking().Where(a => a.PersonId == person.Id).OrderByDescending(a => a.From).Take(50).ToListAsync(ct);
         var warning = options.Value.CertificateWarningDays;
-        var untrained = (await bars.Untrained(day, [id], ct)).Contains(id);
+        var untrained = (await bars.Untrained(day, [person.Id], ct)).Contains(person.Id);
         var history = await db.Set<AuditRow>()
             .AsNoTracking()
-            .Where(r => r.ObjectType == "person" && r.ObjectId == id && r.Result == "done")
+            .Where(r => r.ObjectType == "person" && r.ObjectId == person.Id && r.Result == "done")
             .OrderByDescending(r => r.Position)
             .Take(100)
             .ToListAsync(ct);
-        return TypedResults.Ok(
-            new View(
+        return new View(
                 person.Id,
                 person.Name,
                 person.OrganisationId,
@@ -113,7 +103,6 @@ internal static class ShowPerson
                 ],
                 person.LegalStanding,
                 person.LegalProof
-            )
-        );
+            );
     }
 }

@@ -42,7 +42,7 @@ internal static class BaseMaps
     /// <param name="http">The answer may be kept for a day.</param>
     /// <param name="ct">Cancels.</param>
     [NoReadLimit]
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Tile(
+    private static async Task<Outcome<FileContentHttpResult>> Tile(
         int number,
         int part,
         int level,
@@ -57,10 +57,10 @@ internal static class BaseMaps
         var map = options.Value.Base.ElementAtOrDefault(number);
         var address = part == 0 ? map?.Address : map?.Names;
         if (map is null || string.IsNullOrEmpty(address) || level < map.FirstLevel || level > map.LastLevel || row < 0 || column < 0)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var tile = await tiles.Of(map, address, level, column, row, ct);
         if (tile.Picture is null)
-            return tile.Failed ? Refusal.Of("base-map-silent", $"{map.Name}：{tile.Why}").ToProblem(502) : Problems.NotFound();
+            return tile.Failed ? Refusal.Of("base-map-silent", $"{map.Name}：{tile.Why}").WithStatus(502) : Refusal.NotFound;
         http.Response.Headers.CacheControl = "private, max-age=86400";
         return TypedResults.File(tile.Picture, tile.Type);
     }

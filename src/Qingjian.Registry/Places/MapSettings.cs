@@ -71,7 +71,7 @@ internal static class MapSettings
         return TypedResults.Ok(new View(state, kind, maps.ConvertAll(each => each.Name), map.Key.Length > 0, map.Attribution, service, faults));
     }
 
-    private static async Task<Results<Ok<Tried>, ProblemHttpResult>> Try(
+    private static async Task<Outcome<Tried>> Try(
         Choice choice,
         SettingsStore settingsStore,
         IOptions<MapOptions> options,
@@ -83,14 +83,14 @@ internal static class MapSettings
         if (await settingsStore.Barred(MapOptions.Setting, choice.Version, ct) is { } barred)
             return barred;
         if (!MapsOf(choice, options.Value).Try(out var maps, out var why))
-            return why.ToProblem();
+            return why;
         if (maps.Count == 0)
-            return Refusal.OfField("base-map-none", "kind", "请先选择一种底图。").ToProblem();
+            return Refusal.OfField("base-map-none", "kind", "请先选择一种底图。");
         await auditTrail.Record(new Platform.Core.Storage.AuditRecord("setting.try", "setting", MapOptions.Setting.Id, $"试取底图：{Said(maps)}"), ct);
-        return (await FirstTile(maps[0], tiles, ct)).ToAnswer();
+        return await FirstTile(maps[0], tiles, ct);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(
+    private static async Task<Refusal?> Set(
         Choice choice,
         SettingsStore settingsStore,
         IOptions<MapOptions> options,
@@ -101,9 +101,9 @@ internal static class MapSettings
         if (await settingsStore.Barred(MapOptions.Setting, choice.Version, ct) is { } barred)
             return barred;
         if (!MapsOf(choice, options.Value).Try(out var maps, out var why))
-            return why.ToProblem();
+            return why;
         if (maps.Count > 0 && !choice.Untried && !(await FirstTile(maps[0], tiles, ct)).Try(out _, out why))
-            return why.ToProblem();
+            return why;
         var change = new SettingChange(choice.Version, Said(maps));
         // All of it is encrypted: people paste addresses with the key inside.
         foreach (var (at, map) in maps.Index())

@@ -43,10 +43,10 @@ internal static class PlaceEndpoints
         return new(division.Code, division.Name, below.Count == 0 ? null : [.. below.Select(d => Branch(d, divisions, withTownships))]);
     }
 
-    private static Results<ContentHttpResult, ProblemHttpResult> Region(string code, Borders borders, Divisions divisions) =>
+    private static Outcome<ContentHttpResult> Region(string code, Borders borders, Divisions divisions) =>
         borders.GeoJson(code) is { } found
             ? TypedResults.Text(found, "application/geo+json")
-            : Refusal.Of("no-border", $"没有载入{divisions.NameOf(code)}的边界，地图上只显示点位。").ToProblem(404);
+            : Refusal.Of("no-border", $"没有载入{divisions.NameOf(code)}的边界，地图上只显示点位。").WithStatus(404);
 
     private static Ok<List<IndustryNode>> Industries(Divisions divisions) =>
         TypedResults.Ok(divisions.Industries.All.Select(i => new IndustryNode(i.Code, i.Name, i.Parent, i.Level)).ToList());

@@ -18,27 +18,22 @@ internal static class ApplyStandard
     /// <param name="Outlets">Outlets that changed.</param>
     internal sealed record Applied(int Outlets);
 
-    public static async Task<Results<Ok<Applied>, ProblemHttpResult>> Handle(
-        Request request,
-        RegistryDb db,
-        DutiesCheck checks,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    public static async Task<Outcome<Applied>> Handle(Request request, RegistryDb db, DutiesCheck checks, CancellationToken ct)
     {
         var ids = request.OutletIds.Distinct().ToList();
         if (ids.Count is 0 or > Max)
-            return Refusal.OfField("standard-outlets", "outletIds", $"请选择1至{Max}个排放口。").ToProblem();
+            return Refusal.OfField("standard-outlets", "outletIds", $"请选择1至{Max}个排放口。");
         var outlets = await db.Outlets.Where(o => ids.Contains(o.Id)).OrderBy(o => o.Id).ToListAsync(ct);
         if (outlets.Count < ids.Count)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (outlets.Exists(o => o.Medium != outlets[0].Medium))
-            return Refusal.OfField("standard-media", "outletIds", "废水和废气排放口执行不同的标准，请分开指定。").ToProblem();
+            return Refusal.OfField("standard-media", "outletIds", "废水和废气排放口执行不同的标准，请分开指定。");
         List<Refusal> faults = [];
         var asked = new AppliedStandard(request.StandardNo, request.Category, request.Units, request.From, null);
         var standard = checks.Check(new DutiesForm([], [asked], [], 0), outlets[0].Medium, faults, []).Standards[0];
         if (faults.GroupByField().FirstOrDefault() is { Key: { } field, Value: [var fault, ..] })
-            return Refusal.OfField("standard-unfit", field[(field.IndexOf('.', StringComparison.Ordinal) + 1)..], fault).ToProblem();
+            return Refusal.OfField("standard-unfit", field[(field.IndexOf('.', StringComparison.Ordinal) + 1)..], fault);
 
         var held = (await db.Standards.Where(s => ids.Contains(s.OutletId) && s.StandardNo == standard.StandardNo).ToListAsync(ct))
             .Where(s => s.Until is null || s.Until >= standard.From)
@@ -49,8 +44,7 @@ internal static class ApplyStandard
                     "standard-overlaps",
                     "category",
                     $"排放口{other.Code} {other.Name}在这段时间已经登记了{standard.StandardNo}，类别、新建或现有、终止日期与这里不同；请在它的档案里修改。"
-                )
-                .ToProblem();
+                );
         List<AuditRecord> audits = [];
         foreach (var outlet in outlets.Where(o => !held[o.Id].Any(s => s.From <= standard.From)))
         {
@@ -69,9 +63,8 @@ internal static class ApplyStandard
             );
         }
         if (audits.Count == 0)
-            return Refusal.OfField("standard-held", "from", "所选排放口在这一天已经执行这个标准；其中没有限值的因子，请在档案里登记许可限值。").ToProblem();
+            return Refusal.OfField("standard-held", "from", "所选排放口在这一天已经执行这个标准；其中没有限值的因子，请在档案里登记许可限值。");
         await db.CommitAll(audits, ct);
-        live.Raise("sources");
-        return TypedResults.Ok(new Applied(audits.Count));
+        return new Applied(audits.Count);
     }
 }

@@ -53,20 +53,15 @@ internal static class CompleteFromRecords
         return filed.Length == 0 && faults.Count == 0 && value is not ("" or "无" or "不详" or "未登记" or "/") ? value : null;
     }
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
-        Request request,
-        RegistryDb db,
-        IRecordedParties records,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Outcome<Answer>> Handle(Request request, RegistryDb db, IRecordedParties records, CancellationToken ct)
     {
         if (request.Ids.Count is 0 or > Max)
-            return Refusal.OfField("ids", "ids", $"一次请选 1 到 {Max} 家企业。").ToProblem();
+            return Refusal.OfField("ids", "ids", $"一次请选 1 到 {Max} 家企业。");
         var sources = await db.Enterprises.Where(source => request.Ids.Contains(source.Id) && source.MergedInto == null).ToListAsync(ct);
         var offers = await Offers(sources, records, ct);
         if (offers.Count == 0)
-            return Refusal.Of("nothing-recorded", "所选企业的笔录里没有档案缺少的地址或者法定代表人，可能已经补全。请刷新列表。").ToProblem();
+            return Refusal.Of("nothing-recorded", "所选企业的笔录里没有档案缺少的地址或者法定代表人，可能已经补全。请刷新列表。");
         foreach (var source in sources.Where(source => offers.ContainsKey(source.Id)))
         {
             var offer = offers[source.Id];
@@ -74,7 +69,6 @@ internal static class CompleteFromRecords
             var audit = new AuditRecord("source.edit", "source", source.Id, $"按笔录{offer.Record}补全企业{source.Name}");
             await db.Commit(audit.Publish(new SourceChanged(source.Id, null, null)), ct);
         }
-        live.Raise("sources");
-        return TypedResults.Ok(new Answer(offers.Count));
+        return new Answer(offers.Count);
     }
 }

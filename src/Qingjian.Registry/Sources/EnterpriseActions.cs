@@ -17,55 +17,38 @@ internal static class EnterpriseActions
         sources.MapPut("/{id}", Edit).Requires(Permission.KeepSources).WithSummary("修改企业");
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(
-        EnterpriseForm request,
-        RegistryDb db,
-        EnterpriseCheck checks,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Outcome<Saved>> Register(EnterpriseForm request, RegistryDb db, EnterpriseCheck checks, CancellationToken ct)
     {
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = checks.Check(request, db.Caller.Division, faults, notes);
         form = await Doubles(form, null, db, faults, notes, ct);
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         var made = Make(form, db.Now);
         db.Enterprises.Add(made);
         await db.Commit(new AuditRecord("source.register", "source", made.Id, $"登记企业{made.Name}").Publish(new SourceChanged(made.Id, null, null)), ct);
-        live.Raise("sources");
-        return TypedResults.Ok(new Saved(made.Id, made.Version, notes));
+        return new Saved(made.Id, made.Version, notes);
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Edit(
-        string id,
-        EnterpriseForm request,
-        RegistryDb db,
-        EnterpriseCheck checks,
-        MoveSource move,
-        StationSnapshot stations,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Outcome<Saved>> Edit([ById<RegistryDb>] Enterprise row, EnterpriseForm request, RegistryDb db, EnterpriseCheck checks, MoveSource move, StationSnapshot stations, CancellationToken ct)
     {
-        if (await db.Enterprises.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } row)
-            return Problems.NotFound();
         if (row.Merged() is { } merged)
-            return merged.ToProblem();
+            return merged;
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = checks.Check(request with { Kind = request.Kind ?? row.Kind }, db.Caller.Division, faults, notes, stored: row);
         form = await Doubles(form with { LegalName = form.LegalName ?? row.LegalName }, row, db, faults, notes, ct);
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         db.Entry(row).Property(e => e.Version).OriginalValue = request.Version;
         var title = TitleOf(row, form);
         await Change(row, form, db, move, ct);
-        await db.Commit(new AuditRecord("source.edit", "source", id, title).Publish(new SourceChanged(id, null, null)), ct);
-        await stations.RefreshOf(id, ct);
-        live.Raise("sources");
-        return TypedResults.Ok(new Saved(id, row.Version, notes));
+        await db.Commit(new AuditRecord("source.edit", "source", row.Id, title).Publish(new SourceChanged(row.Id, null, null)), ct);
+        await stations.RefreshOf(row.Id, ct);
+        return new Saved(row.Id, row.Version, notes);
     }
 
     private static string TitleOf(Enterprise row, EnterpriseForm form)

@@ -74,23 +74,16 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
 
     private bool IsCity(string code) => divisions.Find(code) is { Level: "city" or "province" };
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Settle(
-        Request request,
-        MisplacedSources misplaced,
-        RegistryDb db,
-        MoveSource move,
-        StationSnapshot stations,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Refusal?> Settle(Request request, MisplacedSources misplaced, RegistryDb db, MoveSource move, StationSnapshot stations, CancellationToken ct)
     {
         if (request.Ids.Count is 0 or > Max)
-            return Refusal.OfField("ids", "ids", $"一次请选 1 到 {Max} 家企业。").ToProblem();
+            return Refusal.OfField("ids", "ids", $"一次请选 1 到 {Max} 家企业。");
         var rows = (await misplaced.All(new(), ct)).FindAll(row => request.Ids.Contains(row.Id));
         if (rows.Count == 0)
-            return Refusal.Of("none-misplaced", "所选企业已经不用核对，请刷新列表。").ToProblem();
+            return Refusal.Of("none-misplaced", "所选企业已经不用核对，请刷新列表。");
         if (!request.Keep && rows.Find(row => !DivisionPaths.Holds(db.Caller.DivisionCode, row.Found)) is { } foreign)
-            return Refusal.Of("beyond-area", $"{foreign.Name}的坐标在{foreign.FoundName}，不在您的管辖范围内，请交上一级办理。").ToProblem();
+            return Refusal.Of("beyond-area", $"{foreign.Name}的坐标在{foreign.FoundName}，不在您的管辖范围内，请交上一级办理。");
         foreach (var row in rows)
         {
             var source = await db.Enterprises.SingleAsync(each => each.Id == row.Id, ct);
@@ -103,7 +96,6 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
             await db.Commit(new AuditRecord("source.edit", "source", row.Id, said).Publish(new SourceChanged(row.Id, null, null)), ct);
             await stations.RefreshOf(row.Id, ct);
         }
-        live.Raise("sources");
-        return TypedResults.NoContent();
+        return null;
     }
 }

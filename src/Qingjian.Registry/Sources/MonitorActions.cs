@@ -24,20 +24,11 @@ internal static class MonitorActions
         monitors.MapPost("/{id}/bindings/{bindingId}/end", End).Requires(Permission.ManageMonitors).WithSummary("结束数采仪与排放口的绑定");
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(
-        string id,
-        NewMonitor request,
-        RegistryDb db,
-        SecretBox secrets,
-        StationSnapshot stations,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Outcome<Saved>> Register([ById<RegistryDb>] Enterprise owner, NewMonitor request, RegistryDb db, SecretBox secrets, StationSnapshot stations, CancellationToken ct)
     {
-        if (await db.Enterprises.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } owner)
-            return Problems.NotFound();
         if (owner.Merged() is { } merged)
-            return merged.ToProblem();
+            return merged;
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = MonitorCheck.Check(request.Monitor, isNew: true, faults, notes);
@@ -56,7 +47,7 @@ internal static class MonitorActions
             await CheckBinding(binding, made, db, faults, ct);
         }
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         made.KeySince = made.SealedKey is null ? null : db.Now;
         db.Monitors.Add(made);
         if (binding is not null)
@@ -64,37 +55,26 @@ internal static class MonitorActions
         await db.Commit(
             new AuditRecord("monitor.register", "monitor", made.Id, $"登记数采仪{made.Mn}")
                 .Publish(new MonitorRegistered(made.Id, made.Mn))
-                .Publish(new SourceChanged(id, binding?.OutletId, made.Id)),
+                .Publish(new SourceChanged(owner.Id, binding?.OutletId, made.Id)),
             ct
         );
-        await stations.RefreshOf(id, ct);
-        live.Raise("sources");
-        return TypedResults.Ok(new Saved(made.Id, made.Version, notes));
+        await stations.RefreshOf(owner.Id, ct);
+        return new Saved(made.Id, made.Version, notes);
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Edit(
-        string id,
-        MonitorForm request,
-        MonitorKeys keys,
-        RegistryDb db,
-        SecretBox secrets,
-        StationSnapshot stations,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Outcome<Saved>> Edit([ById<RegistryDb>] Monitor row, MonitorForm request, MonitorKeys keys, RegistryDb db, SecretBox secrets, StationSnapshot stations, CancellationToken ct)
     {
-        if (await db.Monitors.SingleOrDefaultAsync(m => m.Id == id, ct) is not { } row)
-            return Problems.NotFound();
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = MonitorCheck.Check(request, isNew: false, faults, notes);
-        await Doubles(form, id, stations, db, faults, ct);
-        if (form.SuccessorId == id)
+        await Doubles(form, row.Id, stations, db, faults, ct);
+        if (form.SuccessorId == row.Id)
             faults.Add("successorId", "设备不能由自己接替。");
         else if (form.SuccessorId is { } successor && !await db.Monitors.AnyAsync(m => m.Id == successor && m.EnterpriseId == row.EnterpriseId, ct))
             faults.Add("successorId", "接替设备须是同一企业已登记的设备。");
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         db.Entry(row).Property(m => m.Version).OriginalValue = request.Version;
         var registered = row.Mn != form.Mn;
         Put(form, row);
@@ -103,41 +83,32 @@ internal static class MonitorActions
         var lastDay = row.State == MonitorState.Active ? null : form.LastDay;
         if (lastDay is { } last)
         {
-            var bindings = await db.Bindings.Where(b => b.MonitorId == id).ToListAsync(ct);
+            var bindings = await db.Bindings.Where(b => b.MonitorId == row.Id).ToListAsync(ct);
             var latest = bindings.Exists(b => b.Until is null) ? null : bindings.Max(b => b.Until);
             foreach (var binding in bindings.FindAll(b => b.Until == latest || b.Until > last))
                 await EndOn(last, binding, row, "lastDay", db, faults, notes, ct);
             if (faults.Join() is { } unended)
-                return unended.ToProblem();
+                return unended;
         }
         keys.Enter(row, form.Key);
         db.Entry(row).State = EntityState.Modified;
         var ended = lastDay is null ? "" : $"，绑定至{lastDay:yyyy-MM-dd}";
-        var audit = new AuditRecord("monitor.edit", "monitor", id, $"修改数采仪{row.Mn}{ended}").Publish(new SourceChanged(row.EnterpriseId!, null, id));
+        var audit = new AuditRecord("monitor.edit", "monitor", row.Id, $"修改数采仪{row.Mn}{ended}").Publish(new SourceChanged(row.EnterpriseId!, null, row.Id));
         if (registered)
-            audit.Publish(new MonitorRegistered(id, row.Mn));
+            audit.Publish(new MonitorRegistered(row.Id, row.Mn));
         await db.Commit(audit, ct);
         await stations.RefreshOf(row.EnterpriseId!, ct);
-        live.Raise("sources");
-        return TypedResults.Ok(new Saved(id, row.Version, notes));
+        return new Saved(row.Id, row.Version, notes);
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Bind(
-        string id,
-        BindingForm request,
-        RegistryDb db,
-        StationSnapshot stations,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Outcome<Saved>> Bind([ById<RegistryDb>] Monitor monitor, BindingForm request, RegistryDb db, StationSnapshot stations, CancellationToken ct)
     {
-        if (await db.Monitors.SingleOrDefaultAsync(m => m.Id == id, ct) is not { } monitor)
-            return Problems.NotFound();
         List<Refusal> faults = [];
         var binding = new Binding
         {
             Id = NewId.Make(),
-            MonitorId = id,
+            MonitorId = monitor.Id,
             OutletId = request.OutletId,
             Codes = request.Codes ?? [],
             Record = request.Record,
@@ -146,41 +117,33 @@ internal static class MonitorActions
         };
         await CheckBinding(binding, monitor, db, faults, ct);
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         db.Entry(monitor).Property(m => m.Version).OriginalValue = request.Version;
         db.Entry(monitor).State = EntityState.Modified;
         db.Bindings.Add(binding);
         await db.Commit(
-            new AuditRecord("monitor.bind", "monitor", id, $"数采仪{monitor.Mn}自{binding.From:yyyy-MM-dd}起绑定排放口").Publish(
-                new SourceChanged(monitor.EnterpriseId!, binding.OutletId, id)
+            new AuditRecord("monitor.bind", "monitor", monitor.Id, $"数采仪{monitor.Mn}自{binding.From:yyyy-MM-dd}起绑定排放口").Publish(
+                new SourceChanged(monitor.EnterpriseId!, binding.OutletId, monitor.Id)
             ),
             ct
         );
         await stations.RefreshOf(monitor.EnterpriseId!, ct);
-        live.Raise("sources");
-        return TypedResults.Ok(new Saved(binding.Id, monitor.Version, []));
+        return new Saved(binding.Id, monitor.Version, []);
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> End(
-        string id,
-        string bindingId,
-        Ending request,
-        RegistryDb db,
-        StationSnapshot stations,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Outcome<Saved>> End(string id, string bindingId, Ending request, RegistryDb db, StationSnapshot stations, CancellationToken ct)
     {
         var monitor = await db.Monitors.SingleOrDefaultAsync(m => m.Id == id, ct);
         if (monitor is null || await db.Bindings.SingleOrDefaultAsync(b => b.Id == bindingId && b.MonitorId == id, ct) is not { } binding)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (request.Until < binding.From)
-            return Refusal.OfField("binding-days", "until", "终止日期早于绑定起始日期，请核对。").ToProblem();
+            return Refusal.OfField("binding-days", "until", "终止日期早于绑定起始日期，请核对。");
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         await EndOn(request.Until, binding, monitor, "until", db, faults, notes, ct);
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         db.Entry(monitor).Property(m => m.Version).OriginalValue = request.Version;
         db.Entry(monitor).State = EntityState.Modified;
         await db.Commit(
@@ -190,8 +153,7 @@ internal static class MonitorActions
             ct
         );
         await stations.RefreshOf(monitor.EnterpriseId!, ct);
-        live.Raise("sources");
-        return TypedResults.Ok(new Saved(bindingId, monitor.Version, notes));
+        return new Saved(bindingId, monitor.Version, notes);
     }
 
     /// <summary>Sets or corrects the last day of a binding. If the logger has a successor, its binding begins on the next day.</summary>

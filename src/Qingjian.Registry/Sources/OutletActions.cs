@@ -15,92 +15,64 @@ internal static class OutletActions
         outlets.MapPut("/{id}/duties", SetDuties).Requires(Permission.EditSources).WithSummary("设置排放口的监测因子、标准和限值");
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Register(
-        string id,
-        OutletForm request,
-        RegistryDb db,
-        OutletCheck checks,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Outcome<Saved>> Register([ById<RegistryDb>] Enterprise owner, OutletForm request, RegistryDb db, OutletCheck checks, CancellationToken ct)
     {
-        if (await db.Enterprises.SingleOrDefaultAsync(e => e.Id == id, ct) is not { } owner)
-            return Problems.NotFound();
         if (owner.Merged() is { } merged)
-            return merged.ToProblem();
+            return merged;
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = checks.Check(request, owner.Division, db.Today, faults, notes);
-        await Doubles(form, id, null, db, faults, ct);
+        await Doubles(form, owner.Id, null, db, faults, ct);
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         var made = Make(form, owner.Id, owner.Division);
         db.Outlets.Add(made);
-        await db.Commit(new AuditRecord("outlet.register", "outlet", made.Id, $"登记排放口{made.Code} {made.Name}").Publish(new SourceChanged(id, made.Id, null)), ct);
-        live.Raise("sources");
-        return TypedResults.Ok(new Saved(made.Id, made.Version, notes));
+        await db.Commit(new AuditRecord("outlet.register", "outlet", made.Id, $"登记排放口{made.Code} {made.Name}").Publish(new SourceChanged(owner.Id, made.Id, null)), ct);
+        return new Saved(made.Id, made.Version, notes);
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Edit(
-        string id,
-        OutletForm request,
-        RegistryDb db,
-        OutletCheck checks,
-        StationSnapshot stations,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Outcome<Saved>> Edit([ById<RegistryDb>] Outlet row, OutletForm request, RegistryDb db, OutletCheck checks, StationSnapshot stations, CancellationToken ct)
     {
-        if (await db.Outlets.SingleOrDefaultAsync(o => o.Id == id, ct) is not { } row)
-            return Problems.NotFound();
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         if (request.Medium != row.Medium)
             faults.Add("medium", "介质不能更改：历史数据依它解释。请关闭此排放口，另行登记。");
         var form = checks.Check(request, row.Division, db.Today, faults, notes);
-        await Doubles(form, row.EnterpriseId!, id, db, faults, ct);
+        await Doubles(form, row.EnterpriseId!, row.Id, db, faults, ct);
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         db.Entry(row).Property(o => o.Version).OriginalValue = request.Version;
         Put(form, row);
         db.Entry(row).State = EntityState.Modified;
-        await db.Commit(new AuditRecord("outlet.edit", "outlet", id, $"修改排放口{row.Code} {row.Name}").Publish(new SourceChanged(row.EnterpriseId!, id, null)), ct);
+        await db.Commit(new AuditRecord("outlet.edit", "outlet", row.Id, $"修改排放口{row.Code} {row.Name}").Publish(new SourceChanged(row.EnterpriseId!, row.Id, null)), ct);
         await stations.RefreshOf(row.EnterpriseId!, ct);
-        live.Raise("sources");
-        return TypedResults.Ok(new Saved(id, row.Version, notes));
+        return new Saved(row.Id, row.Version, notes);
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> SetDuties(
-        string id,
-        DutiesForm request,
-        RegistryDb db,
-        DutiesCheck checks,
-        StationSnapshot stations,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("sources")]
+    private static async Task<Outcome<Saved>> SetDuties([ById<RegistryDb>] Outlet row, DutiesForm request, RegistryDb db, DutiesCheck checks, StationSnapshot stations, CancellationToken ct)
     {
-        if (await db.Outlets.SingleOrDefaultAsync(o => o.Id == id, ct) is not { } row)
-            return Problems.NotFound();
         List<Refusal> faults = [];
         List<FormNote> notes = [];
         var form = checks.Check(request, row.Medium, faults, notes);
         if (faults.Join() is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
 
         db.Entry(row).Property(o => o.Version).OriginalValue = request.Version;
         db.Entry(row).State = EntityState.Modified;
-        var before = await db.Factors.Where(f => f.OutletId == id).ToListAsync(ct);
+        var before = await db.Factors.Where(f => f.OutletId == row.Id).ToListAsync(ct);
         db.Factors.RemoveRange(before);
-        db.Standards.RemoveRange(await db.Standards.Where(s => s.OutletId == id).ToListAsync(ct));
-        db.Limits.RemoveRange(await db.Limits.Where(l => l.OutletId == id).ToListAsync(ct));
+        db.Standards.RemoveRange(await db.Standards.Where(s => s.OutletId == row.Id).ToListAsync(ct));
+        db.Limits.RemoveRange(await db.Limits.Where(l => l.OutletId == row.Id).ToListAsync(ct));
         db.Factors.AddRange(
             form.Factors.Select(
                 (f, at) =>
                     new Factor
                     {
                         Id = NewId.Make(),
-                        OutletId = id,
+                        OutletId = row.Id,
                         Code = f.Code,
                         Unit = f.Unit,
                         Decimals = f.Decimals,
@@ -110,17 +82,16 @@ internal static class OutletActions
                     }
             )
         );
-        db.Standards.AddRange(form.Standards.Select(s => Make(s, id)));
-        db.Limits.AddRange(form.Limits.Select(l => Make(l, id)));
+        db.Standards.AddRange(form.Standards.Select(s => Make(s, row.Id)));
+        db.Limits.AddRange(form.Limits.Select(l => Make(l, row.Id)));
         await db.Commit(
-            new AuditRecord("outlet.duties", "outlet", id, $"登记{row.Code}的因子{form.Factors.Count}项、标准{form.Standards.Count}项、限值{form.Limits.Count}条")
+            new AuditRecord("outlet.duties", "outlet", row.Id, $"登记{row.Code}的因子{form.Factors.Count}项、标准{form.Standards.Count}项、限值{form.Limits.Count}条")
                 .AddEvidence("config", form)
-                .Publish(new SourceChanged(row.EnterpriseId!, id, null)),
+                .Publish(new SourceChanged(row.EnterpriseId!, row.Id, null)),
             ct
         );
         await stations.RefreshOf(row.EnterpriseId!, ct);
-        live.Raise("sources");
-        return TypedResults.Ok(new Saved(id, row.Version, notes));
+        return new Saved(row.Id, row.Version, notes);
     }
 
     internal static async Task Doubles(OutletForm form, string enterprise, string? self, RegistryDb db, List<Refusal> faults, CancellationToken ct)

@@ -44,7 +44,7 @@ internal static class InviteEnterprises
 
     public static void Map(RouteGroupBuilder enterprises) => Definition.Map(enterprises).WithSummary("列出企业及其有没有账号");
 
-    public static async Task<Results<Ok<List<PasswordSlip>>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<List<PasswordSlip>>> Handle(
         Request request,
         RegistryDb db,
         SignInDb signIn,
@@ -56,18 +56,18 @@ internal static class InviteEnterprises
     {
         var ids = request.EnterpriseIds.Distinct().ToList();
         if (ids.Count is 0 or > FirstPasswords.Max)
-            return Refusal.OfField("slips-count", "enterpriseIds", $"请选择1至{FirstPasswords.Max}家企业。").ToProblem();
+            return Refusal.OfField("slips-count", "enterpriseIds", $"请选择1至{FirstPasswords.Max}家企业。");
         var firms = await Open(db).Where(e => ids.Contains(e.Id)).OrderBy(e => e.Division).ThenBy(e => e.Name).ToListAsync(ct);
         if (firms.Count < ids.Count)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         foreach (var firm in firms)
             await signIn.ClaimUnique(["signer", firm.Id], ct);
         var signers = await Signers(signIn, ct);
         if (firms.Find(firm => signers.ContainsKey(firm.Id)) is { } known)
-            return Refusal.Of("enterprise-invited", $"{known.Name}已经有账号。请刷新后重新选择；口令条丢失的，用“重发口令条”。").ToProblem();
+            return Refusal.Of("enterprise-invited", $"{known.Name}已经有账号。请刷新后重新选择；口令条丢失的，用“重发口令条”。");
         using var turn = await HashingLine.Enter(ct);
         if (turn is null)
-            return Problems.Make429();
+            return Refusal.TooMany;
         var (names, slips) = (await UserNames.Read(signIn, ct), new List<PasswordSlip>());
         foreach (var firm in firms)
         {
@@ -85,14 +85,14 @@ internal static class InviteEnterprises
             };
             var made = await accounts.Create(names.ForEnterprise(firm.Name, firm.CreditCode), password: null, post.PersonId, firm.Name);
             if (!made.Try(out var account, out var why) || !(await accounts.Give(post, ct)).Try(out _, out why))
-                return why.ToProblem();
+                return why;
             slips.Add(await passwords.Draw(account, [post], ct));
         }
         await signIn.CommitAll(
             [.. slips.Select(slip => new AuditRecord("account.create", "account", slip.AccountId, $"为{slip.Name}开通企业账号 {slip.UserName}"))],
             ct
         );
-        return TypedResults.Ok(slips);
+        return slips;
     }
 
     // The tabs depend on the accounts, which lie in another context.

@@ -8,24 +8,16 @@ internal static class JoinAccount
     /// <param name="PersonId">Null takes a wrong joining back.</param>
     internal sealed record Request(string? PersonId);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
-        string id,
-        Request request,
-        SignInDb db,
-        RegistryDb registry,
-        Accounts accounts,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people")]
+    public static async Task<Refusal?> Handle(string id, Request request, SignInDb db, RegistryDb registry, Accounts accounts, CancellationToken ct)
     {
         if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var done = request.PersonId is { } person ? await Join(account, person, db, registry, accounts, ct) : await Part(account, registry, accounts, ct);
         if (!done.Try(out var audit, out var why))
-            return why.ToProblem();
+            return why;
         await db.Commit(audit, ct);
-        live.Raise("people");
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static async Task<Outcome<AuditRecord>> Join(Account account, string personId, SignInDb db, RegistryDb registry, Accounts accounts, CancellationToken ct)

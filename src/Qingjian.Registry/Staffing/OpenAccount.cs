@@ -15,27 +15,25 @@ internal static class OpenAccount
     /// <param name="UserName">Null takes the proposed one.</param>
     internal sealed record Request(IReadOnlyList<Role> Roles, string? UserName);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Show(string id, CaseTeams teams, CancellationToken ct)
+    public static async Task<Outcome<View>> Show(string id, CaseTeams teams, CancellationToken ct)
     {
         var roll = await teams.Roll(ct);
         if (!roll.People.TryGetValue(id, out var person) || !roll.IsOwn(person))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var his = roll.Accounts.Where(account => account.PersonId == id).MinBy(account => account.Disabled);
         var namesakes = roll.Accounts.Where(account =>
             roll.IsLoose(account) && roll.IsOwn(account) && UserInput.NameKey(account.Name) == UserInput.NameKey(person.Name)
         );
-        return TypedResults.Ok(
-            new View(
+        return new View(
                 his?.UserName,
                 his?.Disabled ?? false,
                 [.. roll.PostsOf(id).Select(post => post.Said()).Order(StringComparer.Ordinal)],
                 new UserNames(roll.Accounts.Select(account => account.UserName)).ForPerson(person.Name),
                 [.. namesakes.Select(account => new Namesake(account.Id, account.UserName))]
-            )
-        );
+            );
     }
 
-    public static async Task<Results<Ok<PasswordSlip>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<PasswordSlip>> Handle(
         string id,
         Request request,
         RegistryDb db,
@@ -46,22 +44,22 @@ internal static class OpenAccount
     )
     {
         if (await db.People.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } person)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         await signIn.ClaimUnique(["account", id], ct);
         if (await signIn.Accounts.AnyAsync(account => account.PersonId == id, ct))
-            return Refusal.Of("account-exists", $"{person.Name}已经有账号。要增加岗位或者重设口令，请到“账号与岗位”办理。").ToProblem();
+            return Refusal.Of("account-exists", $"{person.Name}已经有账号。要增加岗位或者重设口令，请到“账号与岗位”办理。");
         if (person.LeftOn < db.Today)
-            return Refusal.Of("account-left", $"{person.Name}已经离岗，不能开通账号。重新上岗的，请先在档案中清除离岗日期。").ToProblem();
+            return Refusal.Of("account-left", $"{person.Name}已经离岗，不能开通账号。重新上岗的，请先在档案中清除离岗日期。");
         if (request.Roles.Count == 0 || !request.Roles.All(PostWords.Has))
-            return Refusal.OfField("account-roles", "roles", "请选择此人在本单位的岗位。").ToProblem();
+            return Refusal.OfField("account-roles", "roles", "请选择此人在本单位的岗位。");
         var name = UserInput.Narrow(request.UserName ?? "") is { Length: > 0 } typed ? typed : (await UserNames.Read(signIn, ct)).ForPerson(person.Name);
         if (UserNames.Fault(name) is { } unfit)
-            return Refusal.OfField("account-input", "userName", unfit).ToProblem();
+            return Refusal.OfField("account-input", "userName", unfit);
         var unit = await db.Organisations.AsNoTracking().SingleAsync(o => o.Id == person.OrganisationId, ct);
         if (!(await staff.Open(person, unit, [.. request.Roles.Distinct()], name, ct)).Try(out var opened, out var why))
-            return why.ToProblem();
+            return why;
         await signIn.Commit(opened.Act, ct);
         live.Raise("people");
-        return TypedResults.Ok(opened.Slip);
+        return opened.Slip;
     }
 }

@@ -76,25 +76,17 @@ internal static class KeepSuppliers
         );
     }
 
-    private static async Task<Results<Ok<Made>, ProblemHttpResult>> Make(
-        Form form,
-        RegistryDb db,
-        EntryLaw law,
-        Divisions divisions,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("suppliers")]
+    private static async Task<Outcome<Made>> Make([Validated] Form form, RegistryDb db, EntryLaw law, Divisions divisions, CancellationToken ct)
     {
-        if (FormFields.Validate(form) is { } fault)
-            return fault.ToProblem();
         if (divisions.Find(form.Division) is null || !form.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.OfField("supplier-division", "division", "请选择管辖范围内的区划。").ToProblem();
+            return Refusal.OfField("supplier-division", "division", "请选择管辖范围内的区划。");
         if (form.Origin is "bureau" or "enterprise" || law.Now.Origins.All(origin => origin.Code != form.Origin))
-            return Refusal.OfField("supplier-origin", "origin", "请选择数据来源。").ToProblem();
+            return Refusal.OfField("supplier-origin", "origin", "请选择数据来源。");
         if (form.Kinds.Count == 0 || form.Kinds.Any(kind => law.Now.Find(kind) is null))
-            return Refusal.OfField("supplier-kinds", "kinds", "请选择可以提供的内容。").ToProblem();
+            return Refusal.OfField("supplier-kinds", "kinds", "请选择可以提供的内容。");
         if (form.Days is < 1 or > LongestKey)
-            return Refusal.OfField("supplier-days", "days", $"有效期应为1至{LongestKey}天。").ToProblem();
+            return Refusal.OfField("supplier-days", "days", $"有效期应为1至{LongestKey}天。");
         var key = Sessions.NewSecret();
         var supplier = new Supplier
         {
@@ -110,17 +102,14 @@ internal static class KeepSuppliers
         };
         db.Add(supplier);
         await db.Commit(new AuditRecord("supplier.make", "supplier", supplier.Id, $"接入平台“{supplier.Name}”"), ct);
-        live.Raise("suppliers");
-        return TypedResults.Ok(new Made(supplier.Id, key));
+        return new Made(supplier.Id, key);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, RegistryDb db, LiveSignals live, CancellationToken ct)
+    [Signals("suppliers")]
+    private static async Task<Refusal?> End([ById<RegistryDb>] Supply.Supplier supplier, RegistryDb db, CancellationToken ct)
     {
-        if (await db.Suppliers.SingleOrDefaultAsync(s => s.Id == id, ct) is not { } supplier)
-            return Problems.NotFound();
         supplier.EndsAt = db.Now;
-        await db.Commit(new AuditRecord("supplier.end", "supplier", id, $"停用平台“{supplier.Name}”的密钥"), ct);
-        live.Raise("suppliers");
-        return TypedResults.NoContent();
+        await db.Commit(new AuditRecord("supplier.end", "supplier", supplier.Id, $"停用平台“{supplier.Name}”的密钥"), ct);
+        return null;
     }
 }

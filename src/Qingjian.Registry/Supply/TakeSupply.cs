@@ -52,7 +52,7 @@ internal static class TakeSupply
         supply.MapGet("/kinds", KeepSuppliers.Offered).Requires(Permission.ManageSettings).WithSummary("接入平台可以报送的条目种类");
     }
 
-    private static async Task<Results<Ok<List<Result>>, ProblemHttpResult>> Take(
+    private static async Task<Outcome<List<Result>>> Take(
         IReadOnlyList<Sent> sent,
         HttpContext http,
         CallerContext caller,
@@ -64,11 +64,11 @@ internal static class TakeSupply
     )
     {
         if (!(await Known(http, caller, db, ct)).Try(out var supplier, out var who))
-            return who.ToProblem(StatusCodes.Status401Unauthorized);
+            return who.WithStatus(StatusCodes.Status401Unauthorized);
         if (sent.Count is 0 or > Max)
-            return Refusal.Of("supply-size", $"每次发送1至{Max}条，现为{sent.Count}条。").ToProblem();
+            return Refusal.Of("supply-size", $"每次发送1至{Max}条，现为{sent.Count}条。");
         if (sent.Any(one => one is null))
-            return Refusal.Of("supply-empty", "列表里有空的条目，请删去后再发送。").ToProblem();
+            return Refusal.Of("supply-empty", "列表里有空的条目，请删去后再发送。");
         var table = law.Now;
         List<string> codes = [.. sent.Select(one => Plants.CodeOf(one.CreditCode)).Distinct()];
         var owners = (await db.Enterprises.AsNoTracking().Where(e => codes.Contains(e.CreditCode!)).ToListAsync(ct)).ToLookup(e => e.CreditCode!);
@@ -110,7 +110,7 @@ internal static class TakeSupply
         await db.CommitAll(audits, ct);
         if (added + changed > 0)
             live.Raise("sources");
-        return TypedResults.Ok(results);
+        return results;
 
         // What is not sent stays; what is sent empty is emptied.
         string Put(Entry made, Sent one, EntryKind kind)
@@ -132,7 +132,7 @@ internal static class TakeSupply
         }
     }
 
-    private static async Task<Results<Ok<Source>, ProblemHttpResult>> Read(
+    private static async Task<Outcome<Source>> Read(
         string creditCode,
         string? permitNo,
         string? plant,
@@ -144,16 +144,15 @@ internal static class TakeSupply
     )
     {
         if (!(await Known(http, caller, db, ct)).Try(out var supplier, out var who))
-            return who.ToProblem(StatusCodes.Status401Unauthorized);
+            return who.WithStatus(StatusCodes.Status401Unauthorized);
         var code = Plants.CodeOf(creditCode);
         if (await db.Enterprises.AsNoTracking().Where(e => e.CreditCode == code).ToListAsync(ct) is not [_, ..] plants)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!Plants.Pick(plants, plant, permitNo).Try(out var source, out var unclear))
-            return unclear.ToProblem();
+            return unclear;
         var kinds = supplier.Kinds;
         var entries = await db.Entries.AsNoTracking().Where(e => e.EnterpriseId == source.Id && kinds.Contains(e.Kind)).OrderBy(e => e.Kind).ToListAsync(ct);
-        return TypedResults.Ok(
-            new Source(
+        return new Source(
                 source.Name,
                 code,
                 source.Division,
@@ -169,8 +168,7 @@ internal static class TakeSupply
                         e.Until
                     )),
                 ]
-            )
-        );
+            );
     }
 
     // From here on the platform is the caller, and sees its area alone.

@@ -22,16 +22,8 @@ internal static class ListCustomers
     /// <param name="Hits">Of the last <see cref="HitDays"/> days; none for whoever may not read clues.</param>
     internal sealed record Customer(string Id, string Name, string Division, string Service, IReadOnlyList<Deed> Deeds, IReadOnlyList<ModelHits> Hits);
 
-    public static async Task<Results<Ok<List<Customer>>, ProblemHttpResult>> Handle(
-        string id,
-        RegistryDb db,
-        EntryLaw law,
-        IEnumerable<IConduct> rooms,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<List<Customer>>> Handle([ById<RegistryDb>] ThirdParties.ThirdParty body, RegistryDb db, EntryLaw law, IEnumerable<IConduct> rooms, CancellationToken ct)
     {
-        if (await db.ThirdParties.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } body)
-            return Problems.NotFound();
         var named = law
             .Now.Entries.SelectMany(kind => kind.Fields.Where(field => field.Type == EntryFieldType.Agency).Select(field => (Kind: kind, field.Code)))
             .ToList();
@@ -76,8 +68,7 @@ internal static class ListCustomers
             })
             .ToListAsync(ct);
         // Those with something on record first.
-        return TypedResults.Ok(
-            found
+        return found
                 .Where(e => services.Contains(e.Id))
                 .Select(e => new Customer(
                     e.Id,
@@ -89,7 +80,6 @@ internal static class ListCustomers
                 ))
                 .OrderByDescending(customer => customer.Deeds.Count)
                 .ThenByDescending(customer => customer.Hits.Count)
-                .ToList()
-        );
+                .ToList();
     }
 }

@@ -16,10 +16,8 @@ internal static class RegisterThirdParty
 
     internal sealed record Made(string Id);
 
-    public static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(Request request, RegistryDb db, Workflow<ThirdParty> workflow, CancellationToken ct)
+    public static async Task<Outcome<Made>> Handle([Validated] Request request, RegistryDb db, Workflow<ThirdParty> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var body = new ThirdParty
         {
             Id = NewId.Make(),
@@ -28,9 +26,9 @@ internal static class RegisterThirdParty
             RegisteredAt = db.Now,
         };
         if (await Put(body, request, db, ct) is { } why)
-            return why.ToProblem();
+            return why;
         await workflow.Commit(body, workflow.BeginCreate(body, "register", "登记第三方机构", ct));
-        return TypedResults.Ok(new Made(body.Id));
+        return new Made(body.Id);
     }
 
     /// <summary>Fills the row from a form; says what does not fit.</summary>

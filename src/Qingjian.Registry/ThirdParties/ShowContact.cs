@@ -5,13 +5,13 @@ namespace Qingjian.Registry.ThirdParties;
 /// <summary>查看联系方式 of a service body: who looks at the whole number says why, and the trail keeps it.</summary>
 internal static class ShowContact
 {
-    public static async Task<Results<Ok<Contact>, ProblemHttpResult>> Handle(string id, ContactAsked asked, RegistryDb db, CancellationToken ct)
+    public static async Task<Outcome<Contact>> Handle(string id, ContactAsked asked, RegistryDb db, CancellationToken ct)
     {
         if (await db.ThirdParties.AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct) is not { } body)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (FormFields.Validate(asked) is { } fault)
-            return fault.ToProblem();
+            return fault;
         await db.Commit(new AuditRecord("third-party.contact", "third-party", id, $"查看{body.Name}的联系方式") { Reason = asked.Reason.Trim() }, ct);
-        return TypedResults.Ok(new Contact(body.Person, body.Phone));
+        return new Contact(body.Person, body.Phone);
     }
 }

@@ -103,15 +103,13 @@ internal static class ListVehicles
             v.PlateKind
         );
 
-    private static async Task<Results<Ok<List<CheckRow>>, ProblemHttpResult>> Checks(string plate, RegistryDb db, CancellationToken ct) =>
+    private static async Task<Outcome<List<CheckRow>>> Checks(string plate, RegistryDb db, CancellationToken ct) =>
         await db.Vehicles.AnyAsync(v => v.Plate == plate, ct)
-            ? TypedResults.Ok(
-                await db
+            ? await db
                     .VehicleChecks.AsNoTracking()
                     .Where(c => c.Plate == plate)
                     .OrderByDescending(c => c.On)
                     .Select(c => new CheckRow(c.Id, c.On, c.Passed, c.Station, c.Result))
                     .ToListAsync(ct)
-            )
-            : Problems.NotFound();
+            : Refusal.NotFound;
 }

@@ -26,10 +26,8 @@ internal static class VehicleActions
         vehicles.MapPost("/{plate}/remove", Remove).Requires(Permission.EditSources).WithSummary("删除移动源");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Enter(Request request, VehicleImport list, RegistryDb db, CancellationToken ct)
+    private static async Task<Refusal?> Enter([Validated] Request request, VehicleImport list, RegistryDb db, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         string?[] cells =
         [
             request.Plate,
@@ -48,24 +46,24 @@ internal static class VehicleActions
         var check = await list.Begin(await list.Columns(ct), changes: true, ct);
         var row = await check(new(1, [.. cells.Select(UserInput.Text)]));
         if (!row.IsGood)
-            return Refusal.Of("vehicle-fault", string.Concat(row.Faults.Select(each => each.Message))).ToProblem();
+            return Refusal.Of("vehicle-fault", string.Concat(row.Faults.Select(each => each.Message)));
         await row.Take!();
         var plate = row.Stored.FirstOrDefault(cell => cell.Column == 0)?.Value ?? UserInput.Text(request.Plate);
         await db.Commit(new AuditRecord("vehicle.enter", "vehicle", plate, $"登记移动源{plate}"), ct);
         await list.Taken(ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string plate, Removal request, RegistryDb db, LiveSignals live, CancellationToken ct)
+    [Signals("vehicles")]
+    private static async Task<Refusal?> Remove(string plate, Removal request, RegistryDb db, CancellationToken ct)
     {
         if (await db.Vehicles.SingleOrDefaultAsync(v => v.Plate == plate, ct) is not { } vehicle)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         db.RemoveRange(await db.VehicleChecks.Where(check => check.Plate == plate).ToListAsync(ct));
         db.Remove(vehicle);
         await db.Commit(new AuditRecord("vehicle.remove", "vehicle", plate, $"删除移动源{plate}") { Reason = request.Reason.Trim() }, ct);
-        live.Raise("vehicles");
-        return TypedResults.NoContent();
+        return null;
     }
 }

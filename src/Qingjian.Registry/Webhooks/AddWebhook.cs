@@ -17,24 +17,13 @@ internal static class AddWebhook
     /// <param name="Secret">Shown this once.</param>
     internal sealed record Added(string Id, string Secret);
 
-    public static async Task<Results<Ok<Added>, ProblemHttpResult>> Handle(
-        Request request,
-        RegistryDb db,
-        Workflow<Webhook> workflow,
-        ChangeWebhook change,
-        IDivisions divisions,
-        StepFeed steps,
-        SecretBox box,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Added>> Handle([Validated] Request request, RegistryDb db, Workflow<Webhook> workflow, ChangeWebhook change, IDivisions divisions, StepFeed steps, SecretBox box, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (await db.KeysInForce().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.KeyId, ct) is not { } key)
-            return Refusal.OfField("webhook-key", "keyId", "请选择一个在用的接口密钥；对方还没有的，先为它签发。").ToProblem();
+            return Refusal.OfField("webhook-key", "keyId", "请选择一个在用的接口密钥；对方还没有的，先为它签发。");
         var within = request.Division.StartsWith(DivisionScope.Prefix(key.Division), StringComparison.Ordinal) && divisions.Find(request.Division) is not null;
         if (request.Division != key.Division && !within)
-            return Refusal.OfField("webhook-area", "division", "数据范围须是接口密钥的地区或其下级，请重新选择。").ToProblem();
+            return Refusal.OfField("webhook-area", "division", "数据范围须是接口密钥的地区或其下级，请重新选择。");
         var hook = new Webhook
         {
             Id = NewId.Make(),
@@ -45,9 +34,9 @@ internal static class AddWebhook
             MadeAt = db.Now,
         };
         if (change.Set(hook, key, request.Url, request.Kinds) is { } why)
-            return why.ToProblem();
+            return why;
         hook.MakeSecret(box);
         await workflow.Commit(hook, workflow.BeginCreate(hook, "add", "新建推送", ct).WithReason($"{divisions.NameOf(hook.Division)}；{change.Words(hook)}"));
-        return TypedResults.Ok(new Added(hook.Id, hook.Secret!));
+        return new Added(hook.Id, hook.Secret!);
     }
 }

@@ -3,18 +3,18 @@ namespace Qingjian.Registry.Webhooks;
 /// <summary>重发: the same delivery under the same id, with all its attempts. One that waits for its next attempt waits no longer.</summary>
 internal static class ResendDelivery
 {
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, string delivery, RegistryDb db, LiveSignals live, CancellationToken ct)
+    public static async Task<Refusal?> Handle(string id, string delivery, RegistryDb db, LiveSignals live, CancellationToken ct)
     {
         if (
             await db.Webhooks.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } hook
             || await db.Deliveries.FirstOrDefaultAsync(each => each.Id == delivery && each.WebhookId == id, ct) is not { } row
         )
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (hook.State != WebhookState.Active)
-            return Refusal.Of("webhook-resting", $"这项推送现在是“{hook.State.InChinese()}”，推送中的才能重发。").ToProblem();
+            return Refusal.Of("webhook-resting", $"这项推送现在是“{hook.State.InChinese()}”，推送中的才能重发。");
         row.Again();
         await db.Commit(new AuditRecord("webhook.resend", "webhook", id, $"向“{hook.Name}”重发一条事件") { Reason = row.Id }, ct);
         live.Raise(WebhookStateMachine.Table.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 }

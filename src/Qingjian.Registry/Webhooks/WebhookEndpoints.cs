@@ -71,7 +71,7 @@ internal static class WebhookEndpoints
         return TypedResults.Ok(new Choices([.. kinds.Select(kind => new Kind(kind.Code, kind.Word))], [.. keys]));
     }
 
-    private static async Task<Results<Ok<Page<Delivery>>, ProblemHttpResult>> Deliveries(
+    private static async Task<Outcome<Page<Delivery>>> Deliveries(
         string id,
         RegistryDb db,
         CancellationToken ct,
@@ -80,9 +80,8 @@ internal static class WebhookEndpoints
     )
     {
         if (!await db.Webhooks.AnyAsync(hook => hook.Id == id, ct))
-            return Problems.NotFound();
-        return TypedResults.Ok(
-            await db
+            return Refusal.NotFound;
+        return await db
                 .Deliveries.AsNoTracking()
                 .Where(d => d.WebhookId == id)
                 .ToPage(
@@ -91,7 +90,6 @@ internal static class WebhookEndpoints
                     new Tabs<WebhookDelivery, WebhookDeliveryState>(d => d.State),
                     d => new Delivery(d.Id, d.Kind, d.Body, d.MadeAt, d.State, d.Attempts, d.NextAt, d.TriedAt, d.Outcome),
                     ct
-                )
-        );
+                );
     }
 }

@@ -15,29 +15,22 @@ internal static class SetEstablishment
     public static bool MayCombine(OrganisationCard unit) =>
         unit.Kind is OrganisationKind.Bureau or OrganisationKind.Branch && AgencyTree.LevelOf(unit) == AgencyLevel.County;
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
-        string id,
-        Request request,
-        StaffDb db,
-        IPersonnel personnel,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people")]
+    public static async Task<Refusal?> Handle(string id, Request request, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
         if ((await personnel.Employers(ct)).FirstOrDefault(each => each.Card.Id == id) is not { Card: var unit })
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (request.Quota is < 0 or > MaxPosts)
-            return Refusal.OfField("quota-unfit", "quota", $"编制数须是0到{MaxPosts}的整数。").ToProblem();
+            return Refusal.OfField("quota-unfit", "quota", $"编制数须是0到{MaxPosts}的整数。");
         if (request.Combined && !MayCombine(unit))
-            return Refusal.OfField("combined-unfit", "combined", "只有县级的局或者分局可以登记为局队站合一。").ToProblem();
+            return Refusal.OfField("combined-unfit", "combined", "只有县级的局或者分局可以登记为局队站合一。");
         var plan = await db.Establishments.SingleOrDefaultAsync(each => each.Id == id, ct);
         if ((plan?.Version ?? 0) != request.Version)
-            return Problems.ChangedByOther();
+            return Refusal.ChangedByOther;
         plan ??= db.Establishments.Add(new() { Id = id }).Entity;
         (plan.Quota, plan.Combined) = (request.Quota, request.Combined);
         var title = $"登记{unit.Name}的编制：{(plan.Quota is { } quota ? $"{quota}名" : "未核定")}{(plan.Combined ? "，局队站合一" : "")}";
         await db.Commit(new AuditRecord("establishment.set", "organisation", id, title), ct);
-        live.Raise("people");
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -15,17 +15,11 @@ internal static class CareerNoteActions
 
     internal sealed record Added(string Id);
 
-    public static async Task<Results<Ok<Added>, ProblemHttpResult>> Add(
-        string id,
-        Request request,
-        StaffDb db,
-        IPersonnel personnel,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people")]
+    public static async Task<Outcome<Added>> Add(string id, Request request, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
         if (await personnel.Find(id, ct) is not { } person)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var note = new CareerNote
         {
             Id = NewId.Make(),
@@ -37,48 +31,32 @@ internal static class CareerNoteActions
             LastDay = request.LastDay,
         };
         if ((FormFields.Validate(request) ?? await Fault(note, db, ct)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         db.CareerNotes.Add(note);
         await db.Commit(new AuditRecord("career-note.add", "person", id, $"登记{person.Name}的{note.InTrail}"), ct);
-        live.Raise("people");
-        return TypedResults.Ok(new Added(note.Id));
+        return new Added(note.Id);
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> End(
-        string id,
-        string noteId,
-        Ending ending,
-        StaffDb db,
-        IPersonnel personnel,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people")]
+    public static async Task<Refusal?> End(string id, string noteId, Ending ending, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
         if (await personnel.Find(id, ct) is not { } person || await Find(id, noteId, db, ct) is not { } note)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         note.LastDay = ending.LastDay;
         if (await Fault(note, db, ct) is { } fault)
-            return fault.ToProblem();
+            return fault;
         await db.Commit(new AuditRecord("career-note.end", "person", id, $"填写结束日期：{person.Name}的{note.InTrail}"), ct);
-        live.Raise("people");
-        return TypedResults.NoContent();
+        return null;
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(
-        string id,
-        string noteId,
-        StaffDb db,
-        IPersonnel personnel,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people")]
+    public static async Task<Refusal?> Remove(string id, string noteId, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
         if (await personnel.Find(id, ct) is not { } person || await Find(id, noteId, db, ct) is not { } note)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.CareerNotes.Remove(note);
         await db.Commit(new AuditRecord("career-note.remove", "person", id, $"删除{person.Name}的{note.InTrail}"), ct);
-        live.Raise("people");
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Task<CareerNote?> Find(string personId, string id, StaffDb db, CancellationToken ct) =>

@@ -14,27 +14,20 @@ internal static class KeepStaffFile
         [FormField("开始一线执法的年份", Optional = true)] int? FrontLineYear = null
     );
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
-        string id,
-        Request request,
-        StaffDb db,
-        IPersonnel personnel,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people")]
+    public static async Task<Refusal?> Handle(string id, Request request, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
         if (await personnel.Find(id, ct) is not { } person)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if ((FormFields.Validate(request) ?? StaffFile.UnfitYear(request.FrontLineYear, db.Today)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var file = await db.StaffFiles.SingleOrDefaultAsync(each => each.Id == id, ct);
         if ((file?.Version ?? 0) != request.Version)
-            return Problems.ChangedByOther();
+            return Refusal.ChangedByOther;
         file ??= db.StaffFiles.Add(new() { Id = id }).Entity;
         (file.Tenure, file.Work, file.Schooling, file.MajorField) = (request.Tenure, request.Work, request.Schooling, request.MajorField);
         (file.Major, file.FrontLineYear) = (UserInput.Line(request.Major), request.FrontLineYear);
         await db.Commit(new AuditRecord("staff-file.keep", "person", id, $"填写{person.Name}的编制和学历：{file.Tenure.InChinese()}，{file.Work.InChinese()}"), ct);
-        live.Raise("people");
-        return TypedResults.NoContent();
+        return null;
     }
 }

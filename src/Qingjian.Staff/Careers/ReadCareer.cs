@@ -36,14 +36,13 @@ internal static class ReadCareer
     public static async Task<Ok<Own>> Mine(StaffDb db, IPersonnel personnel, CancellationToken ct) =>
         TypedResults.Ok(new Own((await personnel.Find(db.Caller.PersonId, ct))?.Id));
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, IPersonnel personnel, CancellationToken ct)
+    public static async Task<Outcome<View>> Handle(string id, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
         if (await personnel.Find(id, ct) is null)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var (today, seesPrivate) = (db.Today, db.Caller.Is(id) || db.Caller.May(Permission.KeepStaffFiles));
         var notes = await db.CareerNotes.AsNoTracking().Where(n => n.PersonId == id).OrderByDescending(n => n.FirstDay).ThenBy(n => n.Id).ToListAsync(ct);
-        return TypedResults.Ok(
-            new View(
+        return new View(
                 await db
                     .StaffFiles.Where(f => f.Id == id)
                     .Select(f => new Facts(f.Tenure, f.Work, f.Schooling, f.MajorField, f.Major, f.FrontLineYear, f.Version))
@@ -60,7 +59,6 @@ internal static class ReadCareer
                     .Select(ListMentorings.Definition.View)
                     .ToListAsync(ct),
                 await db.Exemptions.Where(e => e.PersonId == id).OrderByDescending(e => e.AppliedAt).Select(ListExemptions.Definition.View).ToListAsync(ct)
-            )
-        );
+            );
     }
 }

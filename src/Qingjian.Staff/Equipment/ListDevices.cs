@@ -101,13 +101,13 @@ internal static partial class ListDevices
         return TypedResults.Ok(page.As(d => new Label(d.Number, d.KindName, d.ModelName, d.OrganisationName, OpenArchive.LabelOf(d, site))));
     }
 
-    private static async Task<Results<Ok<Row>, ProblemHttpResult>> Scan(string? text, StaffDb db, CancellationToken ct)
+    private static async Task<Outcome<Row>> Scan(string? text, StaffDb db, CancellationToken ct)
     {
         var typed = DeviceNumber.Of(text);
         var (code, number) = (Code().Match(typed).Value.ToLowerInvariant(), typed.Split(':') is ["QJ", "E", var older, ..] ? older : typed);
         return await db.Set<Device>().AsNoTracking().FirstOrDefaultAsync(d => d.LabelCode == code || d.Number == number, ct) is { } device
-            ? TypedResults.Ok(RowOf(device, await db.Set<LabelScan>().CountAsync(s => s.DeviceId == device.Id, ct), db.Now))
-            : Refusal.Of("equipment-unknown", "管辖范围内没有这件装备。请再扫一次，或者输入标签上的编号。").ToProblem();
+            ? RowOf(device, await db.Set<LabelScan>().CountAsync(s => s.DeviceId == device.Id, ct), db.Now)
+            : Refusal.Of("equipment-unknown", "管辖范围内没有这件装备。请再扫一次，或者输入标签上的编号。");
     }
 
     private static IQueryable<Device> Found(StaffDb db, ListQuery query, Filter filter)

@@ -33,14 +33,12 @@ internal static class OpenArchive
     /// <summary>What the code of a printed label holds: the public address of the archive, or without one the number for the field app.</summary>
     public static string LabelOf(Device device, PublicSite site) => site.Address(PathOf(device)) ?? $"QJ:E:{device.Number}";
 
-    private static async Task<Results<Ok<Archive>, ProblemHttpResult>> Read(string code, StaffDb db, CancellationToken ct) =>
+    private static async Task<Outcome<Archive>> Read(string code, StaffDb db, CancellationToken ct) =>
         await Find(db, code, ct) is { } d
-            ? TypedResults.Ok(
-                new Archive(d.Number, d.KindName, d.ModelName, d.IsGone(), d.CalibrationOn(db.Today), d.CalibratedUntil, (await ModelOf(db, d, ct)).Guide())
-            )
-            : Refusal.Of("label-unknown", "没有找到这个标签对应的装备，请重新扫码。").ToProblem(StatusCodes.Status404NotFound);
+            ? new Archive(d.Number, d.KindName, d.ModelName, d.IsGone(), d.CalibrationOn(db.Today), d.CalibratedUntil, (await ModelOf(db, d, ct)).Guide())
+            : Refusal.Of("label-unknown", "没有找到这个标签对应的装备，请重新扫码。").WithStatus(StatusCodes.Status404NotFound);
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> File(
+    private static async Task<Outcome<FileStreamHttpResult>> File(
         string code,
         string fileId,
         StaffDb db,
@@ -49,15 +47,15 @@ internal static class OpenArchive
         CancellationToken ct
     ) => await guideFiles.Show(await Find(db, code, ct) is { } device ? (await ModelOf(db, device, ct)).Files() : null, fileId, http, ct);
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Count(string code, IServiceScopeFactory scopes, CancellationToken ct)
+    private static async Task<Refusal?> Count(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<StaffDb>();
         if (await Find(db, code, ct) is not { } device)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.Add(new LabelScan(NewId.Make(), device.Id, db.Now));
         await db.Commit(new AuditRecord("equipment.scan", DeviceStateMachine.Table.Type, device.Id, $"扫码查看装备 {device.Number}"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Task<Device?> Find(StaffDb db, string code, CancellationToken ct) =>

@@ -64,17 +64,17 @@ internal static class ReadDevice
             d.RepairFen()
         );
 
-    private static async Task<Results<Ok<Today>, ProblemHttpResult>> Now(string id, StaffDb db, PublicSite site, CancellationToken ct)
+    private static async Task<Outcome<Today>> Now(string id, StaffDb db, PublicSite site, CancellationToken ct)
     {
         if (await Find(db, id, ct) is not { } device)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var scans = db.Set<LabelScan>().Where(scan => scan.DeviceId == id);
         var last = await scans.OrderByDescending(scan => scan.At).FirstOrDefaultAsync(ct);
         var address = site.AddressOnScreen(OpenArchive.PathOf(device));
-        return TypedResults.Ok(new Today(device.CalibrationOn(db.Today), address, await scans.CountAsync(ct), last?.At));
+        return new Today(device.CalibrationOn(db.Today), address, await scans.CountAsync(ct), last?.At);
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Certificate(
+    private static async Task<Outcome<FileStreamHttpResult>> Certificate(
         string id,
         string fileId,
         StaffDb db,

@@ -20,7 +20,7 @@ internal static class RegisterDevice
 
     internal sealed record Registered(string Id, string Number);
 
-    public static async Task<Results<Ok<Registered>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Registered>> Handle(
         Request request,
         StaffDb db,
         EquipmentLaw law,
@@ -31,21 +31,21 @@ internal static class RegisterDevice
     {
         var number = DeviceNumber.Of(request.Number);
         if ((FormFields.Validate(request) ?? Purchase.Fault(request.BoughtOn, request.Price, db.Today)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (law.Now.Find(request.KindCode) is not { } kind)
-            return Refusal.OfField("equipment-kind", "kindCode", "请从装备标准的种类中选择。").ToProblem();
+            return Refusal.OfField("equipment-kind", "kindCode", "请从装备标准的种类中选择。");
         if ((await holders.All(ct)).FirstOrDefault(each => each.Card.Id == request.OrganisationId) is not { Card: var owner })
-            return Refusal.OfField("equipment-holder", "organisationId", "请选择管辖范围内的单位。").ToProblem();
+            return Refusal.OfField("equipment-holder", "organisationId", "请选择管辖范围内的单位。");
         if (number.Length == 0)
             do number = $"ZB{owner.Division}-{await db.NextNumber("equipment", owner.Division, 0, ct):D4}";
             while (await IsTaken());
         else if (DeviceNumber.Fault(number) is { } unfit)
-            return unfit.ToProblem();
+            return unfit;
         else if (await IsTaken())
-            return Refusal.OfField("equipment-number-taken", "number", $"编号{number}已经有装备在用，请核对，或者加上单位简称。").ToProblem();
+            return Refusal.OfField("equipment-number-taken", "number", $"编号{number}已经有装备在用，请核对，或者加上单位简称。");
         var device = Make(request, number, owner, await DeviceModel.Named(db, kind, request.Model, ct), db.Now);
         await workflow.Commit(device, workflow.BeginCreate(device, "register", "登记入库", ct));
-        return TypedResults.Ok(new Registered(device.Id, number));
+        return new Registered(device.Id, number);
 
         Task<bool> IsTaken() => db.Set<Device>().IgnoreQueryFilters().AnyAsync(each => each.Number == number, ct);
     }

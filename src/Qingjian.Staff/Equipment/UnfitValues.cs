@@ -22,7 +22,7 @@ internal sealed class UnfitValues(StaffDb db) : IInstruments
         return Among(values, named, db.Caller);
     }
 
-    private static async Task<Results<Ok<List<UnfitValue>>, ProblemHttpResult>> OfDevice(
+    private static async Task<Outcome<List<UnfitValue>>> OfDevice(
         string id,
         StaffDb db,
         IMeasuredValues measured,
@@ -30,12 +30,12 @@ internal sealed class UnfitValues(StaffDb db) : IInstruments
     )
     {
         if (await ReadDevice.Find(db, id, ct) is not { } device)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var today = db.Today;
         var holes = Enumerable.Range(-DaysBack, DaysBack + 1).Select(today.AddDays).Where(day => device.UnfitOn(day) is not null).ToList();
         // A visit may last beyond midnight.
         var values = holes.Count == 0 ? [] : await measured.Between(holes[0].AddDays(-1), holes[^1], ct);
-        return TypedResults.Ok(Among(values, [device], db.Caller));
+        return Among(values, [device], db.Caller);
     }
 
     private static List<UnfitValue> Among(IReadOnlyList<MeasuredValue> values, List<Device> devices, Caller caller) =>

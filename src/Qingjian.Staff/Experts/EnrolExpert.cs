@@ -9,7 +9,7 @@ internal static class EnrolExpert
 
     internal sealed record Enrolled(string Id);
 
-    public static async Task<Results<Ok<Enrolled>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Enrolled>> Handle(
         Request request,
         StaffDb db,
         Colleagues colleagues,
@@ -21,7 +21,7 @@ internal static class EnrolExpert
     {
         PersonCard? person = null;
         if (!string.IsNullOrEmpty(request.PersonId) && !(await colleagues.Chosen(request.PersonId, "personId", ct)).Try(out person, out var why))
-            return why.ToProblem();
+            return why;
         var expert = new Expert
         {
             Id = NewId.Make(),
@@ -30,8 +30,8 @@ internal static class EnrolExpert
             PersonId = person?.PersonId,
         };
         if (await form.Fill(expert, request.Facts, ct) is { } fault)
-            return fault.ToProblem();
+            return fault;
         await workflow.Commit(expert, workflow.BeginCreate(expert, "enrol", "入库", ct));
-        return TypedResults.Ok(new Enrolled(expert.Id));
+        return new Enrolled(expert.Id);
     }
 }

@@ -53,7 +53,7 @@ internal static class ExpertsModule
         invitations.MapPost("/", InviteExpert.Handle).Requires(Permission.ReadCases).WithSummary("邀请专家");
         invitations.MapDetails<ExpertInvitation, ReadInvitation.View>(Permission.ReadCases, ReadInvitation.Of);
         invitations.MapWorkflow(InvitationStateMachine.Table);
-        app.MapGet("/api/advised-matters/{id}", ReadInvitation.OnMatter)
+        app.MapGroup("/api").MapGet("/advised-matters/{id}", ReadInvitation.OnMatter)
             .Requires(Permission.ReadCases)
             .WithTags("experts")
             .WithSummary("一个案件或任务的专家咨询情况");

@@ -22,11 +22,9 @@ internal static class ReadExpert
     public static View Of(Expert e) => new(e.Id, e.PersonId, e.Name, e.Unit, e.JobTitle, e.OfficePhone, e.Roles, e.Fields, e.Grade, e.About, e.State);
 
     /// <summary>A session knows a trainer from outside by his name alone.</summary>
-    public static async Task<Results<Ok<List<ListTrainingSessions.Row>>, ProblemHttpResult>> Sessions(string id, StaffDb db, CancellationToken ct)
+    public static async Task<Outcome<List<ListTrainingSessions.Row>>> Sessions([ById<StaffDb>] Expert expert, StaffDb db, CancellationToken ct)
     {
-        if (await db.Set<Expert>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } expert)
-            return Problems.NotFound();
         var given = db.TrainingSessions.Where(s => s.TrainerId == expert.PersonId && (s.TrainerId != null || s.TrainerName == expert.Name));
-        return TypedResults.Ok(await given.OrderByDescending(s => s.StartsAt).Select(ListTrainingSessions.Definition.View).ToListAsync(ct));
+        return await given.OrderByDescending(s => s.StartsAt).Select(ListTrainingSessions.Definition.View).ToListAsync(ct);
     }
 }

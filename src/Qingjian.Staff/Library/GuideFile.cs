@@ -22,10 +22,10 @@ internal sealed class GuideFiles(FileStore store, CallerContext caller)
     }
 
     /// <param name="files">Of a thing that the caller may see; null where there is none.</param>
-    public async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Show(
+    public async Task<Outcome<FileStreamHttpResult>> Show(
         IEnumerable<GuideFile>? files,
         string id,
         HttpContext http,
         CancellationToken ct
-    ) => files?.Any(file => file.Id == id) == true ? await store.ShowNamed(id, http, ct) : Problems.NotFound();
+    ) => files?.Any(file => file.Id == id) == true ? await store.ShowNamed(id, http, ct) : Refusal.NotFound;
 }

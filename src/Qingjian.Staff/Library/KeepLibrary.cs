@@ -15,13 +15,13 @@ internal sealed class KeepLibrary(StaffDb db, EquipmentLaw law, IDivisions divis
         IReadOnlyList<string> Industries,
         IReadOnlyList<string> FileIds,
         long Version = 0
-    );
+    ) : IRequest;
 
     internal sealed record Kept(string Id);
 
-    private static ProblemHttpResult OfOthers => Refusal.Of("library-of-others", "这份资料由其他单位维护，请联系该单位或者上级修改。").ToProblem();
+    private static Refusal OfOthers => Refusal.Of("library-of-others", "这份资料由其他单位维护，请联系该单位或者上级修改。");
 
-    public static Task<Results<Ok<Kept>, ProblemHttpResult>> Add(Request request, StaffDb db, KeepLibrary library, CancellationToken ct)
+    public static Task<Outcome<Kept>> Add(Request request, StaffDb db, KeepLibrary library, CancellationToken ct)
     {
         var item = new LibraryItem
         {
@@ -33,40 +33,35 @@ internal sealed class KeepLibrary(StaffDb db, EquipmentLaw law, IDivisions divis
         return library.Write(db.Add(item).Entity, request, "library.add", "收入", ct);
     }
 
-    public static async Task<Results<Ok<Kept>, ProblemHttpResult>> Rewrite(string id, Request request, StaffDb db, KeepLibrary library, CancellationToken ct)
+    public static async Task<Outcome<Kept>> Rewrite([ById<StaffDb>(ChecksVersion = true)] LibraryItem item, Request request, StaffDb db, KeepLibrary library, CancellationToken ct)
     {
-        if (await db.Set<LibraryItem>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } item)
-            return Problems.NotFound();
         if (!item.IsKeptBy(db.Caller))
             return OfOthers;
-        db.ExpectVersion(item, request.Version);
         return await library.Write(item, request, "library.rewrite", "修改", ct);
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, StaffDb db, LiveSignals live, CancellationToken ct)
+    [Signals("library")]
+    public static async Task<Refusal?> Remove([ById<StaffDb>] LibraryItem item, StaffDb db, CancellationToken ct)
     {
-        if (await db.Set<LibraryItem>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } item)
-            return Problems.NotFound();
         if (!item.IsKeptBy(db.Caller))
             return OfOthers;
         db.Remove(item);
-        await db.Commit(new AuditRecord("library.remove", Type, id, $"删除资料《{item.Title}》"), ct);
-        live.Raise("library");
-        return TypedResults.NoContent();
+        await db.Commit(new AuditRecord("library.remove", Type, item.Id, $"删除资料《{item.Title}》"), ct);
+        return null;
     }
 
-    private async Task<Results<Ok<Kept>, ProblemHttpResult>> Write(LibraryItem item, Request request, string act, string word, CancellationToken ct)
+    private async Task<Outcome<Kept>> Write(LibraryItem item, Request request, string act, string word, CancellationToken ct)
     {
         if ((FormFields.Validate(request) ?? Unknown(request)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (!(await guideFiles.Take(request.FileIds, item.Files, "fileIds", ct)).Try(out var files, out var why))
-            return why.ToProblem();
+            return why;
         (item.Shelf, item.Title, item.Text, item.Files) = (request.Shelf, UserInput.Line(request.Title), UserInput.Text(request.Text), files);
         (item.Kinds, item.Industries) = (NameList.Of(request.Kinds), NameList.Of(request.Industries));
         item.About = NameList.Of([.. request.Kinds.Select(code => law.Now.Find(code)!.Name), .. request.Industries.Select(divisions.IndustryName)]);
         await db.Commit(new AuditRecord(act, Type, item.Id, $"{word}{item.Shelf.InChinese()}《{item.Title}》"), ct);
         live.Raise("library");
-        return TypedResults.Ok(new Kept(item.Id));
+        return new Kept(item.Id);
     }
 
     private Refusal? Unknown(Request request) =>

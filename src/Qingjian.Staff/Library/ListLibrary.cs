@@ -59,7 +59,7 @@ internal static class ListLibrary
             item.Version
         );
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> File(
+    private static async Task<Outcome<FileStreamHttpResult>> File(
         string id,
         string fileId,
         StaffDb db,

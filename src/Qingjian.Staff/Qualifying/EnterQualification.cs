@@ -22,23 +22,16 @@ internal static class EnterQualification
     /// <summary>A qualification decides who is sent, so nobody enters or withdraws his own.</summary>
     public static readonly Refusal Own = Refusal.Of("own-qualification", "本人的资格不能由本人登记或者撤销，请其他管理人员办理。");
 
-    public static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(
-        Request request,
-        StaffDb db,
-        IPersonnel personnel,
-        QualificationTerms terms,
-        EquipmentLaw law,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people", "inbox")]
+    public static async Task<Outcome<Entered>> Handle(Request request, StaffDb db, IPersonnel personnel, QualificationTerms terms, EquipmentLaw law, CancellationToken ct)
     {
         var today = db.Today;
         if ((FormFields.Validate(request) ?? Fault(request, today, law.Now)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (await personnel.Find(request.PersonId, ct) is not { } person)
-            return Refusal.OfField("qualification-person", "personId", "请选择管辖范围内的人员。").ToProblem();
+            return Refusal.OfField("qualification-person", "personId", "请选择管辖范围内的人员。");
         if (db.Caller.Is(person.Id))
-            return Own.ToProblem();
+            return Own;
         var row = new Qualification
         {
             Id = NewId.Make(),
@@ -57,12 +50,10 @@ internal static class EnterQualification
         await db.ClaimUnique(["qualification", person.Id], ct);
         var his = (await terms.Of([person.Id], today, ct))[person.Id].Select(held => held.Row);
         if (his.Any(q => q.WithdrawnFor is null && (q.Number, q.Kind, q.DeviceKind, q.ValidFrom) == (row.Number, row.Kind, row.DeviceKind, row.ValidFrom)))
-            return Refusal.OfField("qualification-twice", "number", $"{person.Name}的这份证书已经登记过了。登记有误的，请先撤销。").ToProblem();
+            return Refusal.OfField("qualification-twice", "number", $"{person.Name}的这份证书已经登记过了。登记有误的，请先撤销。");
         db.Qualifications.Add(row);
         await db.Commit(new AuditRecord("qualification.enter", "person", person.Id, $"登记{person.Name}的{row.Kind.InChinese()}资格：{row.Title}"), ct);
-        live.Raise("people");
-        live.Raise("inbox");
-        return TypedResults.Ok(new Entered(row.Id));
+        return new Entered(row.Id);
     }
 
     private static Refusal? Fault(Request request, DateOnly today, EquipmentStandard standard) =>

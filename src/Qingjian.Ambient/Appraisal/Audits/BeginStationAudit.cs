@@ -13,22 +13,14 @@ internal static class BeginStationAudit
 
     internal sealed record Begun(string Id);
 
-    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
-        Request request,
-        AmbientDb db,
-        StationCapability capability,
-        Workflow<StationAudit> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Begun>> Handle([Validated] Request request, AmbientDb db, StationCapability capability, Workflow<StationAudit> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.LaboratoryId, ct) is not { } station)
-            return Refusal.OfField("lab-station", "laboratoryId", "请选择管辖范围内的监测站。").ToProblem();
+            return Refusal.OfField("lab-station", "laboratoryId", "请选择管辖范围内的监测站。");
         if (db.Caller.Division.Length >= 6 || db.Caller.OrganisationId == station.Id)
-            return Refusal.OfField("station-audit-own", "laboratoryId", "不能核查自己的监测站，请由市级或者省级的其他单位核查。").ToProblem();
+            return Refusal.OfField("station-audit-own", "laboratoryId", "不能核查自己的监测站，请由市级或者省级的其他单位核查。");
         if (db.Today is var today && (request.Day > today || request.Day < today.AddYears(-1)))
-            return Refusal.OfField("station-audit-day", "day", "核查日期应在过去一年之内，请改正。").ToProblem();
+            return Refusal.OfField("station-audit-day", "day", "核查日期应在过去一年之内，请改正。");
         var audit = new StationAudit
         {
             Id = NewId.Make(),
@@ -44,6 +36,6 @@ internal static class BeginStationAudit
             BegunAt = db.Now,
         };
         await workflow.Commit(audit, workflow.BeginCreate(audit, "begin", "登记核查", ct));
-        return TypedResults.Ok(new Begun(audit.Id));
+        return new Begun(audit.Id);
     }
 }

@@ -7,7 +7,7 @@ internal static class BeginMonitoringPlan
 
     internal sealed record Begun(string Id);
 
-    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Begun>> Handle(
         Request request,
         AmbientDb db,
         IDivisions divisions,
@@ -16,12 +16,12 @@ internal static class BeginMonitoringPlan
     )
     {
         if (divisions.Find(request.Division) is not { Level: "county" } county || !county.Code.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.OfField("monitoring-plan-county", "division", "请选择本辖区内的区县。").ToProblem();
+            return Refusal.OfField("monitoring-plan-county", "division", "请选择本辖区内的区县。");
         if (db.Today.Year is var now && (request.Year < now - 1 || request.Year > now + 1))
-            return Refusal.OfField("monitoring-plan-year", "year", "只能编制去年、今年或者明年的方案，请核对年度。").ToProblem();
+            return Refusal.OfField("monitoring-plan-year", "year", "只能编制去年、今年或者明年的方案，请核对年度。");
         var others = await db.Set<MonitoringPlan>().AsNoTracking().Where(each => each.Division == county.Code).ToListAsync(ct);
         if (others.Exists(each => each.Year == request.Year))
-            return Refusal.OfField("monitoring-plan-known", "year", $"{county.Name}已有{request.Year}年的方案，请打开它修改。").ToProblem();
+            return Refusal.OfField("monitoring-plan-known", "year", $"{county.Name}已有{request.Year}年的方案，请打开它修改。");
         var plan = new MonitoringPlan
         {
             Id = NewId.Make(),
@@ -32,6 +32,6 @@ internal static class BeginMonitoringPlan
             BegunAt = db.Now,
         };
         await workflow.Commit(plan, workflow.BeginCreate(plan, "begin", "开始编制", ct));
-        return TypedResults.Ok(new Begun(plan.Id));
+        return new Begun(plan.Id);
     }
 }

@@ -10,20 +10,12 @@ internal static class ReadPlanCompletion
     /// <param name="Sites">Those of the county that are in use.</param>
     internal sealed record View(long Version, IReadOnlyList<MonitoringTaskTally> Lines, IReadOnlyList<Choice> Sites);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(
-        string id,
-        AmbientDb db,
-        PlanCompletion completion,
-        ISites sites,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<View>> Handle([ById<AmbientDb>] MonitoringPlan plan, PlanCompletion completion, ISites sites, CancellationToken ct)
     {
-        if (await db.Set<MonitoringPlan>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } plan)
-            return Problems.NotFound();
         var own =
             from site in await sites.All(ct)
             where !site.Closed && site.Division.StartsWith(plan.Division, StringComparison.Ordinal)
             select new Choice(site.Id, site.Name, [.. sites.FactorsOf(site.Kind).Select(factor => new PlannedFactor(factor.Code, factor.Name))]);
-        return TypedResults.Ok(new View(plan.Version, await completion.Of(plan, ct), [.. own]));
+        return new View(plan.Version, await completion.Of(plan, ct), [.. own]);
     }
 }

@@ -20,20 +20,20 @@ internal static class SendBlindSamples
 
     internal sealed record Sent(string Id);
 
-    public static async Task<Results<Ok<Sent>, ProblemHttpResult>> Handle(Request request, AmbientDb db, Workflow<BlindRound> workflow, CancellationToken ct)
+    public static async Task<Outcome<Sent>> Handle(Request request, AmbientDb db, Workflow<BlindRound> workflow, CancellationToken ct)
     {
         var today = db.Today;
         if ((FormFields.Validate(request) ?? Fault(request, today)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (db.Caller.Division.Length >= 6)
-            return Refusal.Of("blind-level", "盲样考核由市级或者省级单位组织，请联系上级。").ToProblem();
+            return Refusal.Of("blind-level", "盲样考核由市级或者省级单位组织，请联系上级。");
         var able = (await db.Set<AccreditedItem>().AsNoTracking().ToListAsync(ct))
             .Where(item => item.HoldsOn(today) && ItemName.Same(item.Name, request.Item) && item.LaboratoryId != db.Caller.OrganisationId)
             .Select(item => item.LaboratoryId)
             .ToList();
         var stations = await db.Set<Laboratory>().AsNoTracking().Where(each => able.Contains(each.Id)).OrderBy(each => each.Division).ToListAsync(ct);
         if (stations.Count == 0)
-            return Refusal.OfField("blind-nobody", "item", "辖区内没有其他监测站通过这个项目的资质认定，请换一个项目，或者先登记认定项目。").ToProblem();
+            return Refusal.OfField("blind-nobody", "item", "辖区内没有其他监测站通过这个项目的资质认定，请换一个项目，或者先登记认定项目。");
         var round = new BlindRound
         {
             Id = NewId.Make(),
@@ -52,7 +52,7 @@ internal static class SendBlindSamples
             Answers = [.. stations.Select(each => new BlindAnswer(each.Id, each.Name, each.Division))],
         };
         await workflow.Commit(round, workflow.BeginCreate(round, "send", $"向{stations.Count}个监测站发放盲样", ct));
-        return TypedResults.Ok(new Sent(round.Id));
+        return new Sent(round.Id);
     }
 
     private static Refusal? Fault(Request request, DateOnly today) =>

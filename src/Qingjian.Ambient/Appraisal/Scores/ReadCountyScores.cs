@@ -12,19 +12,19 @@ internal static class ReadCountyScores
         appraisals.MapGet("/{id}/export", ExportKept).Requires(Permission.ReadReports);
     }
 
-    private static async Task<Results<Ok<CountyScores>, ProblemHttpResult>> Present(int? year, AmbientDb db, ScoreCounties scores, CancellationToken ct) =>
-        (await scores.Of(year ?? db.Today.Year, ct)).Try(out var found, out var why) ? TypedResults.Ok(found) : why.ToProblem();
+    private static async Task<Outcome<CountyScores>> Present(int? year, AmbientDb db, ScoreCounties scores, CancellationToken ct) =>
+        (await scores.Of(year ?? db.Today.Year, ct)).Try(out var found, out var why) ? found : why;
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExportPresent(
+    private static async Task<Outcome<FileStreamHttpResult>> ExportPresent(
         int? year,
         [AsParameters] SheetRequest sheet,
         AmbientDb db,
         ScoreCounties scores,
         CancellationToken ct
     ) =>
-        (await scores.Of(year ?? db.Today.Year, ct)).Try(out var found, out var why) ? await Export(sheet, found, "list", "未经审定", ct) : why.ToProblem();
+        (await scores.Of(year ?? db.Today.Year, ct)).Try(out var found, out var why) ? await Export(sheet, found, "list", "未经审定", ct) : why;
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> ExportKept(
+    private static async Task<Outcome<FileStreamHttpResult>> ExportKept(
         string id,
         [AsParameters] SheetRequest sheet,
         AmbientDb db,
@@ -32,7 +32,7 @@ internal static class ReadCountyScores
     ) =>
         await db.Set<YearAppraisal>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } kept
             ? await Export(sheet, kept.Sheet, id, kept.State.InChinese(), ct)
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
     private static Task<FileStreamHttpResult> Export(SheetRequest sheet, CountyScores scores, string id, string state, CancellationToken ct)
     {

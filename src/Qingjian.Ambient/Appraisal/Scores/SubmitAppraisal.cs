@@ -7,7 +7,7 @@ internal static class SubmitAppraisal
 
     internal sealed record Submitted(string Id);
 
-    public static async Task<Results<Ok<Submitted>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Submitted>> Handle(
         Request request,
         AmbientDb db,
         ScoreCounties scores,
@@ -17,13 +17,13 @@ internal static class SubmitAppraisal
     {
         var division = db.Caller.DivisionCode;
         if (db.Caller.Division.Length >= 6)
-            return Refusal.Of("appraisal-level", "区县的绩效评估由上级单位提交，请联系上级。").ToProblem();
+            return Refusal.Of("appraisal-level", "区县的绩效评估由上级单位提交，请联系上级。");
         if (await db.Set<YearAppraisal>().AnyAsync(a => a.Year == request.Year && a.Division == division && a.State != YearAppraisalState.Withdrawn, ct))
-            return Refusal.OfField("appraisal-known", "year", $"{request.Year}年的评估已经提交；要重新计分，请负责人先撤回。").ToProblem();
+            return Refusal.OfField("appraisal-known", "year", $"{request.Year}年的评估已经提交；要重新计分，请负责人先撤回。");
         if (!(await scores.Of(request.Year, ct)).Try(out var sheet, out var why))
-            return why.ToProblem();
+            return why;
         if (sheet.Counties.All(county => county.Points is null))
-            return Refusal.OfField("appraisal-empty", "year", "还没有区县的数据足够计分，请先批准监测方案，开展盲样考核和质量核查。").ToProblem();
+            return Refusal.OfField("appraisal-empty", "year", "还没有区县的数据足够计分，请先批准监测方案，开展盲样考核和质量核查。");
         var appraisal = new YearAppraisal
         {
             Id = NewId.Make(),
@@ -35,6 +35,6 @@ internal static class SubmitAppraisal
             SubmittedAt = db.Now,
         };
         await workflow.Commit(appraisal, workflow.BeginCreate(appraisal, "submit", "提交审定", ct));
-        return TypedResults.Ok(new Submitted(appraisal.Id));
+        return new Submitted(appraisal.Id);
     }
 }

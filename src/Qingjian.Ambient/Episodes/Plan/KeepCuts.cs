@@ -25,18 +25,10 @@ internal static class KeepCuts
         cuts.MapDelete("/{id}", Remove).Requires(Permission.WriteReports).WithSummary("删除一项应急减排措施");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Keep(
-        Request request,
-        AmbientDb db,
-        ISources sources,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    private static async Task<Refusal?> Keep([Validated] Request request, AmbientDb db, ISources sources, LiveSignals live, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } unfit)
-            return unfit.ToProblem();
         if (await sources.Enterprise(request.EnterpriseId, ct) is not { } enterprise)
-            return Refusal.OfField("enterprise-unknown", "enterpriseId", "企业不存在或者不在您的辖区，请从列表中选择。").ToProblem();
+            return Refusal.OfField("enterprise-unknown", "enterpriseId", "企业不存在或者不在您的辖区，请从列表中选择。");
         var cut = new EmissionCut
         {
             Id = enterprise.Id,
@@ -52,22 +44,20 @@ internal static class KeepCuts
             Version = request.Version ?? 0,
         };
         if (cut.Fault() is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (request.Version is null && await db.EmissionCuts.IgnoreQueryFilters().AnyAsync(each => each.Id == cut.Id, ct))
-            return Refusal.OfField("cut-known", "enterpriseId", "这家企业已在清单中，请在它的那一行修改。").ToProblem();
+            return Refusal.OfField("cut-known", "enterpriseId", "这家企业已在清单中，请在它的那一行修改。");
         db.Entry(cut).State = request.Version is null ? EntityState.Added : EntityState.Modified;
         await db.Commit(new AuditRecord("emission-cut.keep", EmissionCut.Type, cut.Id, $"应急减排清单：{cut.EnterpriseName}，{cut.InWords()}"), ct);
         live.Raise(EmissionCut.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, AmbientDb db, LiveSignals live, CancellationToken ct)
+    private static async Task<Refusal?> Remove([ById<AmbientDb>] EmissionCut cut, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.EmissionCuts.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } cut)
-            return Problems.NotFound();
         db.Remove(cut);
-        await db.Commit(new AuditRecord("emission-cut.remove", EmissionCut.Type, id, $"将{cut.EnterpriseName}移出应急减排清单"), ct);
+        await db.Commit(new AuditRecord("emission-cut.remove", EmissionCut.Type, cut.Id, $"将{cut.EnterpriseName}移出应急减排清单"), ct);
         live.Raise(EmissionCut.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 }

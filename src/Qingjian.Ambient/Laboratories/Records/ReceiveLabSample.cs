@@ -39,20 +39,12 @@ internal static class ReceiveLabSample
     public static async Task<Ok<List<InspectionBottle>>> Bottles(AmbientDb db, IBottles bottles, CancellationToken ct) =>
         TypedResults.Ok(await Unreceived(db, bottles, ct));
 
-    public static async Task<Results<Ok<Received>, ProblemHttpResult>> OfSite(
-        FromSite request,
-        AmbientDb db,
-        ISites sites,
-        Workflow<LabSample> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Received>> OfSite([Validated] FromSite request, AmbientDb db, ISites sites, Workflow<LabSample> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (await sites.Find(request.SiteId, ct) is not { Closed: false } site)
-            return Refusal.OfField("lab-site", "siteId", "请选择管辖范围内在用的点位。").ToProblem();
+            return Refusal.OfField("lab-site", "siteId", "请选择管辖范围内在用的点位。");
         if (request.TakenAt < db.Now.AddYears(-1))
-            return Refusal.OfField("lab-time", "takenAt", "采样时间在一年以前，请核对年份。").ToProblem();
+            return Refusal.OfField("lab-time", "takenAt", "采样时间在一年以前，请核对年份。");
         var source = new Source(
             site.Name,
             MatrixOf(site.Kind),
@@ -64,24 +56,16 @@ internal static class ReceiveLabSample
         return await Begin(request.LaboratoryId, request.ReceivedAt, source with { SiteId = site.Id }, db, workflow, ct);
     }
 
-    public static async Task<Results<Ok<Received>, ProblemHttpResult>> OfBottle(
-        FromBottle request,
-        AmbientDb db,
-        IBottles bottles,
-        Workflow<LabSample> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Received>> OfBottle([Validated] FromBottle request, AmbientDb db, IBottles bottles, Workflow<LabSample> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if ((await Unreceived(db, bottles, ct)).Find(each => each.Id == request.BottleId) is not { } bottle)
-            return Refusal.OfField("lab-bottle", "bottleId", "这个样品瓶已经接收、已有结果或者已经作废，请重新选择。").ToProblem();
+            return Refusal.OfField("lab-bottle", "bottleId", "这个样品瓶已经接收、已有结果或者已经作废，请重新选择。");
         var origin = $"执法样品{bottle.Code}（封条{bottle.Seal}）";
         var source = new Source(origin, request.Matrix, bottle.TakenAt, bottle.TakenBy, bottle.Factors, UserInput.Line(request.Condition)) { Bottle = bottle };
         return await Begin(request.LaboratoryId, request.ReceivedAt, source, db, workflow, ct);
     }
 
-    private static async Task<Results<Ok<Received>, ProblemHttpResult>> Begin(
+    private static async Task<Outcome<Received>> Begin(
         string laboratoryId,
         DateTimeOffset at,
         Source source,
@@ -91,9 +75,9 @@ internal static class ReceiveLabSample
     )
     {
         if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == laboratoryId, ct) is not { } station)
-            return Refusal.OfField("lab-station", "laboratoryId", "请选择管辖范围内的监测站。").ToProblem();
+            return Refusal.OfField("lab-station", "laboratoryId", "请选择管辖范围内的监测站。");
         if (at > db.Now + Slack || at < source.TakenAt - Slack)
-            return Refusal.OfField("lab-time", "receivedAt", "接收时间应在采样之后、现在之前，请核对。").ToProblem();
+            return Refusal.OfField("lab-time", "receivedAt", "接收时间应在采样之后、现在之前，请核对。");
         var year = db.Today.Year;
         var sample = new LabSample
         {
@@ -115,7 +99,7 @@ internal static class ReceiveLabSample
             ReceivedBy = db.Caller.Name,
         };
         await workflow.Commit(sample, workflow.BeginCreate(sample, "receive", "接收样品", ct));
-        return TypedResults.Ok(new Received(sample.Id, sample.Number));
+        return new Received(sample.Id, sample.Number);
     }
 
     private static async Task<List<InspectionBottle>> Unreceived(AmbientDb db, IBottles bottles, CancellationToken ct)

@@ -20,27 +20,27 @@ internal static class KeepAccreditation
         [FormField("保存期（小时）", Optional = true, Hint = "按方法标准和本站的保存方式填写；不填的按通用的保存期判定。")] int? HoldingHours = null
     );
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Enter(string id, Request request, AmbientDb db, LiveSignals live, CancellationToken ct)
+    public static async Task<Refusal?> Enter(string id, Request request, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
         if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } station)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (Fault(request, db.Today) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var item = Make(station, request);
         var known = (await db.Set<AccreditedItem>().Where(each => each.LaboratoryId == id).ToListAsync(ct)).Find(each => each.Key() == item.Key());
         await db.Commit(Put(db, item, known), ct);
         live.Raise(Laboratory.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, string itemId, AmbientDb db, LiveSignals live, CancellationToken ct)
+    public static async Task<Refusal?> Remove(string id, string itemId, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
         if (await db.Set<AccreditedItem>().FirstOrDefaultAsync(each => each.Id == itemId && each.LaboratoryId == id, ct) is not { } item)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.Remove(item);
         await db.Commit(new AuditRecord("laboratory.remove-item", Laboratory.Type, id, $"删除认定项目{item.Name}（{item.Method}）"), ct);
         live.Raise(Laboratory.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 
     public static Refusal? Fault(Request request, DateOnly today) =>

@@ -17,11 +17,11 @@ internal static class KeepLaboratory
         [FormField("名称", MaxLength = 60)] string Name,
         [FormField("实验室面积（平方米）", Optional = true)] decimal? Area = null,
         [FormField("资质认定证书编号", Optional = true, MaxLength = 40)] string? Certificate = null
-    );
+    ) : IRequest;
 
     internal sealed record Registered(string Id);
 
-    public static async Task<Results<Ok<Registered>, ProblemHttpResult>> Register(
+    public static async Task<Outcome<Registered>> Register(
         Request request,
         AmbientDb db,
         IPersonnel personnel,
@@ -30,11 +30,11 @@ internal static class KeepLaboratory
     )
     {
         if ((FormFields.Validate(request) ?? Fault(request.Area)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if ((await personnel.Employers(ct)).FirstOrDefault(each => each.Card.Id == request.OrganisationId) is not { Card: var card })
-            return Refusal.OfField("laboratory-organisation", "organisationId", "请选择管辖范围内的机构。").ToProblem();
+            return Refusal.OfField("laboratory-organisation", "organisationId", "请选择管辖范围内的机构。");
         if (await db.Set<Laboratory>().IgnoreQueryFilters().AnyAsync(each => each.Id == card.Id, ct))
-            return Refusal.OfField("laboratory-known", "organisationId", $"{card.Name}已经登记为监测站，请在它的页面上修改。").ToProblem();
+            return Refusal.OfField("laboratory-known", "organisationId", $"{card.Name}已经登记为监测站，请在它的页面上修改。");
         var station = new Laboratory
         {
             Id = card.Id,
@@ -46,20 +46,17 @@ internal static class KeepLaboratory
         db.Add(station);
         await db.Commit(new AuditRecord("laboratory.register", Laboratory.Type, station.Id, $"登记监测站{station.Name}"), ct);
         live.Raise(Laboratory.Topic);
-        return TypedResults.Ok(new Registered(station.Id));
+        return new Registered(station.Id);
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Amend(string id, Change request, AmbientDb db, LiveSignals live, CancellationToken ct)
+    public static async Task<Refusal?> Amend([ById<AmbientDb>(ChecksVersion = true)] Laboratory station, Change request, AmbientDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Set<Laboratory>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } station)
-            return Problems.NotFound();
         if ((FormFields.Validate(request) ?? Fault(request.Area)) is { } fault)
-            return fault.ToProblem();
-        db.ExpectVersion(station, request.Version);
+            return fault;
         (station.Name, station.Area, station.Certificate) = (UserInput.Line(request.Name), request.Area, UserInput.Narrow(request.Certificate ?? ""));
-        await db.Commit(new AuditRecord("laboratory.amend", Laboratory.Type, id, $"修改监测站{station.Name}"), ct);
+        await db.Commit(new AuditRecord("laboratory.amend", Laboratory.Type, station.Id, $"修改监测站{station.Name}"), ct);
         live.Raise(Laboratory.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Refusal? Fault(decimal? area) =>

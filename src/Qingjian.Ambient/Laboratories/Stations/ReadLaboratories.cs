@@ -66,22 +66,12 @@ internal static class ReadLaboratories
         return TypedResults.Ok(others.Select(card => new Named(card.Id, card.Name)).ToList());
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> One(
-        string id,
-        AmbientDb db,
-        StationCapability capability,
-        LaboratoryLaw law,
-        IDivisions divisions,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<View>> One([ById<AmbientDb>] Laboratory station, AmbientDb db, StationCapability capability, LaboratoryLaw law, IDivisions divisions, CancellationToken ct)
     {
-        if (await db.Set<Laboratory>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } station)
-            return Problems.NotFound();
         var (found, today) = (await capability.Of(station, ct), db.Today);
         var usual = law.Controls(today).Body;
-        return TypedResults.Ok(
-            new View(
-                id,
+        return new View(
+                station.Id,
                 station.Version,
                 station.Name,
                 divisions.NameOf(station.Division),
@@ -106,7 +96,6 @@ internal static class ReadLaboratories
                         i.HoldsOn(today)
                     )),
                 ]
-            )
-        );
+            );
     }
 }

@@ -136,10 +136,10 @@ internal static class ReadFines
     private static ExportHead HeadOf(MattersDb db, ListQuery query, Filter filter) =>
         new(Title, string.Join('，', new[] { $"截至{BeijingTime.InChinese(filter.On ?? db.Today)}", query.Scope }.OfType<string>()));
 
-    private static async Task<Results<Ok<Totals>, ProblemHttpResult>> Total([AsParameters] ListQuery query, DateOnly? on, MattersDb db, CancellationToken ct)
+    private static async Task<Outcome<Totals>> Total([AsParameters] ListQuery query, DateOnly? on, MattersDb db, CancellationToken ct)
     {
         if (!DayOf(on, db).Try(out var day, out var why))
-            return why.ToProblem();
+            return why;
         var rows = Found(db, query);
         var total = await Sum(On(rows, day), day, ct);
         var (first, last) = (FineStretch.MonthOf(day) - Months + 1, FineStretch.MonthOf(day));
@@ -170,7 +170,7 @@ internal static class ReadFines
             var growing = await Sum(On(rows.Where(row => row.Growing), end), end, ct);
             months.Add(still.Where(each => each.From <= month && month < each.Until).Aggregate(growing, (sum, each) => Plus(sum, each.Sums)));
         }
-        return TypedResults.Ok(new Totals(total, [.. months, total]));
+        return new Totals(total, [.. months, total]);
     }
 
     private static IQueryable<FineStretch> Found(MattersDb db, ListQuery query) =>

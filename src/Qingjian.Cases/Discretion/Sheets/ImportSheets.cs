@@ -65,7 +65,7 @@ internal static class ImportSheets
     /// <param name="Sheet">As it was read.</param>
     internal sealed record Line(string Clause, string Name, SheetFate Fate, string Cited, IReadOnlyList<string> Said, string? Id, ShowTables.Sheet? Sheet);
 
-    public static async Task<Results<Ok<List<Line>>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<List<Line>>> Handle(
         Request request,
         MattersDb db,
         FileStore files,
@@ -76,18 +76,18 @@ internal static class ImportSheets
     )
     {
         if (AmendTable.NotKeeper(db.Caller) is { } other)
-            return other.ToProblem(StatusCodes.Status403Forbidden);
+            return other.WithStatus(StatusCodes.Status403Forbidden);
         if (!Checked(request).Try(out var head, out var why))
-            return why.ToProblem();
+            return why;
         var file = request.FileId is { Length: > 0 } fileId && await files.Find([fileId], ct) is [var found] ? found : null;
         if (file is null && request.Pasted is not { Length: > 0 and <= LongestPaste })
-            return Refusal.OfField("table-file", "fileId", "请选择表格文件，或者粘贴表格；粘贴的内容太多的，请存成文件再导入。").ToProblem();
+            return Refusal.OfField("table-file", "fileId", "请选择表格文件，或者粘贴表格；粘贴的内容太多的，请存成文件再导入。");
         await using var content = file is null ? new MemoryStream(Encoding.UTF8.GetBytes(request.Pasted!)) : files.Open(file);
         var read = Read(content, head.Formula);
         if (file is null && WithoutCells(request.Pasted!, read) is { } flat)
-            return flat.ToProblem();
+            return flat;
         if (!read.Try(out var sheets, out why))
-            return why.ToProblem();
+            return why;
 
         var (division, shelf, lines) = (db.Caller.DivisionCode, new ShowTables.Shelf(db, book), new List<Line>());
         var tiers = TierChoice.All(book, db.Today, division);
@@ -98,7 +98,7 @@ internal static class ImportSheets
             .ToListAsync(ct);
         foreach (var sheet in sheets)
             lines.Add(await Take(sheet));
-        return TypedResults.Ok(lines);
+        return lines;
 
         async Task<Line> Take(ReadSheet sheet)
         {

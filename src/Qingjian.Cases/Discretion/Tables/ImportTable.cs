@@ -8,7 +8,7 @@ internal static class ImportTable
 
     internal sealed record Imported(string Id);
 
-    public static async Task<Results<Ok<Imported>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Imported>> Handle(
         Request request,
         MattersDb db,
         FileStore files,
@@ -19,11 +19,11 @@ internal static class ImportTable
     )
     {
         if (await files.Find([request.FileId], ct) is not [var file])
-            return Refusal.Of("table-file", "没有找到上传的文件，请重新选择。").ToProblem();
+            return Refusal.Of("table-file", "没有找到上传的文件，请重新选择。");
         var (id, division) = (NewId.Make(), db.Caller.DivisionCode);
         await using var content = files.Open(file);
         if (!TableReader.Read(content, id, book.Causes(db.Today)).Try(out var text, out var why) || !OwnTable.Read(text).Try(out var table, out why))
-            return why.ToProblem();
+            return why;
         var own = new OwnTable
         {
             Id = id,
@@ -42,6 +42,6 @@ internal static class ImportTable
             ImportedAt = db.Now,
         };
         await workflow.Commit(own, workflow.BeginCreate(own, "import", $"导入{file.Name}，{table.Vectors.Count}个测试向量全部通过", ct).AttachDigest(file.Sha256));
-        return TypedResults.Ok(new Imported(id));
+        return new Imported(id);
     }
 }

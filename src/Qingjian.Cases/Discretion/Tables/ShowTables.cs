@@ -102,18 +102,18 @@ internal static class ShowTables
             .WithSummary("下载内置的裁量表");
     }
 
-    private static Results<FileContentHttpResult, ProblemHttpResult> Download(DiscretionTable? table) =>
-        table is null ? Problems.NotFound() : TypedResults.File(TableWriter.Write(table), XlsxBook.MediaType, $"{table.Rule.Title}.xlsx");
+    private static Outcome<FileContentHttpResult> Download(DiscretionTable? table) =>
+        table is null ? Refusal.NotFound : TypedResults.File(TableWriter.Write(table), XlsxBook.MediaType, $"{table.Rule.Title}.xlsx");
 
     // The template has no place for what a province's sheet says.
-    private static Results<FileContentHttpResult, ProblemHttpResult> DownloadOwn(OwnTable? own) =>
-        own is { Cited.Length: > 0 } ? Refusal.Of("table-not-template", "这张表不是按模板导入的，请下载导入时的原文件。").ToProblem() : Download(own?.Read());
+    private static Outcome<FileContentHttpResult> DownloadOwn(OwnTable? own) =>
+        own is { Cited.Length: > 0 } ? Refusal.Of("table-not-template", "这张表不是按模板导入的，请下载导入时的原文件。") : Download(own?.Read());
 
     // Those for which it holds, then those that it could hold for: by the words asked for, or without any by the articles that it cites.
-    private static async Task<Results<Ok<List<Tier>>, ProblemHttpResult>> Tiers(string id, string? q, [AsParameters] Shelf shelf, CancellationToken ct)
+    private static async Task<Outcome<List<Tier>>> Tiers(string id, string? q, [AsParameters] Shelf shelf, CancellationToken ct)
     {
         if (await shelf.Own(id, ct) is not { } own)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var (all, keys, table) = (TierChoice.All(shelf.Book, shelf.Db.Today, own.Division), own.TierKeys(), own.IsItem ? null : own.Read());
         var (words, cited) = (UserInput.Narrow(q ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries), Citation.Read(own.Cited) ?? []);
         var found =
@@ -121,7 +121,7 @@ internal static class ShowTables
             : own.IsItem ? TierChoice.OfDuty(all, cited)
             : all.FindAll(tier => tier.Punishes(cited) || own.Causes.Split('、').Contains(tier.Basis.Code));
         var shown = all.Where(tier => keys.Contains(tier.Key)).Union(found.Where(tier => table is null || tier.Takes(table)).Take(MaxTiers));
-        return TypedResults.Ok(shown.Select(tier => new Tier(tier.Key, tier.Said, keys.Contains(tier.Key))).ToList());
+        return shown.Select(tier => new Tier(tier.Key, tier.Said, keys.Contains(tier.Key))).ToList();
     }
 
     private static IEnumerable<string> RuleOf(DiscretionTable table)
@@ -162,7 +162,7 @@ internal static class ShowTables
 
         internal Task<OwnTable?> Own(string id, CancellationToken ct) => Db.Set<OwnTable>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct);
 
-        internal Results<Ok<Sheet>, ProblemHttpResult> ShowOwn(OwnTable? own) => own is null ? Problems.NotFound() : TypedResults.Ok(SheetOf(own));
+        internal Outcome<Sheet> ShowOwn(OwnTable? own) => own is null ? Refusal.NotFound : SheetOf(own);
 
         internal Sheet SheetOf(OwnTable own)
         {
@@ -188,7 +188,7 @@ internal static class ShowTables
                 .OrderBy(table => table.ExampleOnly)
                 .ThenBy(table => !table.NationalFactors);
 
-        internal Results<Ok<Sheet>, ProblemHttpResult> Show(DiscretionTable? table) => table is null ? Problems.NotFound() : TypedResults.Ok(SheetOf(table));
+        internal Outcome<Sheet> Show(DiscretionTable? table) => table is null ? Refusal.NotFound : SheetOf(table);
 
         internal Sheet SheetOf(DiscretionTable table)
         {

@@ -10,10 +10,8 @@ internal static class ReadRounds
     /// <param name="Cases">The daily cases that follow on it.</param>
     internal sealed record Sheet(IReadOnlyList<OrderRound> Rounds, IReadOnlyList<string> Working, IReadOnlyList<ListDailyFines.Row> Cases);
 
-    public static async Task<Results<Ok<Sheet>, ProblemHttpResult>> Handle(string id, MattersDb db, DailyReckoning reckoning, CancellationToken ct)
+    public static async Task<Outcome<Sheet>> Handle([ById<MattersDb>] Case caseFile, DailyReckoning reckoning, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) is not { } caseFile)
-            return Problems.NotFound();
         var rounds = await reckoning.Rounds(caseFile, null, null, ct);
         var working =
             (await reckoning.Fine(caseFile, null, null, null, ct)).Try(out var fine, out var why) ? fine.Working
@@ -21,6 +19,6 @@ internal static class ReadRounds
             : [.. rounds.Select(round => round.Working)];
         if (why?.Code == "no-daily-fine")
             rounds = rounds.ConvertAll(round => round with { Days = 0, Working = "" });
-        return TypedResults.Ok(new Sheet(rounds, working, (await reckoning.Following(id, ct)).ConvertAll(ListDailyFines.View)));
+        return new Sheet(rounds, working, (await reckoning.Following(caseFile.Id, ct)).ConvertAll(ListDailyFines.View));
     }
 }

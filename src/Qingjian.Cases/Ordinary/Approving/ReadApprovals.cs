@@ -28,17 +28,15 @@ internal static class ReadApprovals
         approvals.MapGet("/{id}/{act}", ReadSheet).Requires(Permission.ReadCases).WithSummary("一个审核审批步骤须勾选的事项");
     }
 
-    private static async Task<Results<Ok<List<Taken>>, ProblemHttpResult>> ReadTaken(string id, CaseServices services, CancellationToken ct)
+    private static async Task<Outcome<List<Taken>>> ReadTaken(string id, CaseServices services, CancellationToken ct)
     {
         if (await Find(id, services, ct) is not var (caseFile, _))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var own = services.Db.Set<Approval>().AsNoTracking().Where(each => each.CaseId == caseFile.Id && each.OwnerId == id).OrderBy(each => each.Ordinal);
-        return TypedResults.Ok(
-            (await own.ToListAsync(ct)).Where(each => each.Items.Count > 0).Select(each => new Taken(each.Word, each.ByName, each.At, each.Items)).ToList()
-        );
+        return (await own.ToListAsync(ct)).Where(each => each.Items.Count > 0).Select(each => new Taken(each.Word, each.ByName, each.At, each.Items)).ToList();
     }
 
-    private static async Task<Results<Ok<Sheet>, ProblemHttpResult>> ReadSheet(
+    private static async Task<Outcome<Sheet>> ReadSheet(
         string id,
         string act,
         CaseServices services,
@@ -48,7 +46,7 @@ internal static class ReadApprovals
     )
     {
         if (await Find(id, services, ct) is not var (caseFile, procedure))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var kind = $"{(procedure is null ? caseFile.ClockOwner().Type : services.Tracks.TypeOf(procedure))}.{act}";
         var (step, items) = (law.Of(kind, BeijingTime.DayOf(services.Db.Now)), new List<Item>());
         foreach (var item in step.Items)
@@ -58,7 +56,7 @@ internal static class ReadApprovals
                 beside.AddRange(await materials.Of(material, caseFile, procedure, ct));
             items.Add(new(item.Name, item.Text, CaseText.Article(item.Article), beside));
         }
-        return TypedResults.Ok(new Sheet(step.Refusals.Contains(kind), items));
+        return new Sheet(step.Refusals.Contains(kind), items);
     }
 
     private static async Task<(Case File, SubProcedure? Track)?> Find(string id, CaseServices services, CancellationToken ct) =>

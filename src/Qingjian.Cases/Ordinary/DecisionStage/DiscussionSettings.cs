@@ -29,17 +29,17 @@ internal static class DiscussionSettings
         return TypedResults.Ok(new View(state, own.From, Money.Of(own.Person), Money.Of(own.Organisation), new(heads.On(db.Today).DiscussedFrom)));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsStore settingsStore, Heads heads, MattersDb db, CancellationToken ct)
+    private static async Task<Refusal?> Set(Choice choice, SettingsStore settingsStore, Heads heads, MattersDb db, CancellationToken ct)
     {
         if (!Enum.IsDefined(choice.From))
-            return Refusal.OfField("discussion-from", "from", "请从列表中选择。").ToProblem();
+            return Refusal.OfField("discussion-from", "from", "请从列表中选择。");
         var max = heads.On(db.Today).DiscussedFrom;
         (string Field, string Word, decimal? Yuan)[] amounts =
             choice.From == DiscussionFrom.Amounts
                 ? [("person", "个人", choice.Person?.Yuan), ("organisation", "法人和其他组织", choice.Organisation?.Yuan)]
                 : [];
         if (Array.Find(amounts, each => !(each.Yuan > 0 && each.Yuan <= max)) is { Field: not null } unfit)
-            return Refusal.OfField("discussion-from", unfit.Field, $"请填写{unfit.Word}的数额，须大于零，不高于法定的 {new Money(max)} 元。").ToProblem();
+            return Refusal.OfField("discussion-from", unfit.Field, $"请填写{unfit.Word}的数额，须大于零，不高于法定的 {new Money(max)} 元。");
         var change = new SettingChange(choice.Version, choice.From.InChinese() + string.Concat(amounts.Select(each => $"，{each.Word} {each.Yuan} 元")));
         change.Values[$"{Section}:From"] = $"{choice.From}";
         foreach (var (field, _, yuan) in amounts)

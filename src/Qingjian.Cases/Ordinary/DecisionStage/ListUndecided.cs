@@ -14,7 +14,7 @@ internal static class ListUndecided
     internal sealed record Undecided(IReadOnlyList<Line> Items, int Total);
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGet("/api/workbench/cases", Handle).WithTags("工作台").Requires(Permission.ReadCases).WithSummary("已立案、还没有作出决定的案件");
+        app.MapGroup("/api").MapGet("/workbench/cases", Handle).WithTags("工作台").Requires(Permission.ReadCases).WithSummary("已立案、还没有作出决定的案件");
 
     private static async Task<Ok<Undecided>> Handle(MattersDb db, CancellationToken ct, bool mine = false)
     {

@@ -90,12 +90,12 @@ internal sealed class ProposeFiling(
         clues.MapPost("/{clue}/case", Handle).Requires(Permission.InvestigateCases).WithSummary("由线索提请立案");
     }
 
-    private static async Task<Results<Ok<CaseDraft>, ProblemHttpResult>> Draft(string clue, MattersDb db, CaseOrigin origin, CancellationToken ct) =>
+    private static async Task<Outcome<CaseDraft>> Draft(string clue, MattersDb db, CaseOrigin origin, CancellationToken ct) =>
         await db.Clues.AsNoTracking().SingleOrDefaultAsync(c => c.Id == clue, ct) is { } found
-            ? TypedResults.Ok(await origin.Draft(found, await db.ConfirmedWith(found, ct), ct))
-            : Problems.NotFound();
+            ? await origin.Draft(found, await db.ConfirmedWith(found, ct), ct)
+            : Refusal.NotFound;
 
-    private static async Task<Results<Created<CaseDone>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Created<CaseDone>>> Handle(
         string clue,
         Request request,
         ProposeFiling filing,

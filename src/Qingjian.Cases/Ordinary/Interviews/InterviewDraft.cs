@@ -12,32 +12,27 @@ internal static class InterviewDraft
     /// <param name="Causes">Codes of the causes of the case, whose questions are offered first.</param>
     internal sealed record View(long Version, InterviewText Text, IReadOnlyList<string> Causes);
 
-    internal sealed record Request(long Version, InterviewText Text);
+    internal sealed record Request(long Version, InterviewText Text) : IRequest;
 
     internal sealed record Saved(long Version);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Read(string id, MattersDb db, CancellationToken ct)
+    public static async Task<Outcome<View>> Read([ById<MattersDb>] CaseInterview interview, MattersDb db, CancellationToken ct)
     {
-        if (await db.Set<CaseInterview>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } interview)
-            return Problems.NotFound();
         if (Foreign(interview, db) is { } why)
-            return why.ToProblem();
+            return why;
         var caseFile = await db.Set<Case>().AsNoTracking().SingleAsync(each => each.Id == interview.CaseId, ct);
-        return TypedResults.Ok(new View(interview.Version, interview.Text, [.. caseFile.Violations().Select(one => one.CauseCode)]));
+        return new View(interview.Version, interview.Text, [.. caseFile.Violations().Select(one => one.CauseCode)]);
     }
 
-    public static async Task<Results<Ok<Saved>, ProblemHttpResult>> Save(string id, Request request, MattersDb db, CancellationToken ct)
+    public static async Task<Outcome<Saved>> Save([ById<MattersDb>(ChecksVersion = true)] CaseInterview interview, Request request, MattersDb db, CancellationToken ct)
     {
-        if (await db.Set<CaseInterview>().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } interview)
-            return Problems.NotFound();
         if ((Foreign(interview, db) ?? Unfit(interview, request.Text)) is { } why)
-            return why.ToProblem();
+            return why;
         if (interview.Version != request.Version)
-            return Problems.ChangedByOther();
-        db.ExpectVersion(interview, request.Version);
+            return Refusal.ChangedByOther;
         interview.Text = request.Text;
         await db.Commit(new AuditRecord("interview.save", "interview", interview.Id, "保存询问笔录草稿"), ct);
-        return TypedResults.Ok(new Saved(interview.Version));
+        return new Saved(interview.Version);
     }
 
     private static Refusal? Foreign(CaseInterview interview, MattersDb db) =>

@@ -73,15 +73,15 @@ internal static class InterviewsModule
             .WithSummary("下载定稿的询问笔录（PDF）");
     }
 
-    private static async Task<Results<Ok<Printed>, ProblemHttpResult>> Text(string id, MattersDb db, CancellationToken ct) =>
+    private static async Task<Outcome<Printed>> Text(string id, MattersDb db, CancellationToken ct) =>
         await db.Set<CaseInterview>().AnyAsync(each => each.Id == id, ct)
-            ? TypedResults.Ok(new Printed(await Sheet(id, db, ct) is { } sheet ? ReadPaper.PaperSheet.Of(sheet) : null))
-            : Problems.NotFound();
+            ? new Printed(await Sheet(id, db, ct) is { } sheet ? ReadPaper.PaperSheet.Of(sheet) : null)
+            : Refusal.NotFound;
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, MattersDb db, LooseSheet sheets, CancellationToken ct) =>
+    private static async Task<Outcome<FileContentHttpResult>> Docx(string id, MattersDb db, LooseSheet sheets, CancellationToken ct) =>
         sheets.Docx(await Sheet(id, db, ct));
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(string id, MattersDb db, LooseSheet sheets, CancellationToken ct) =>
+    private static async Task<Outcome<FileContentHttpResult>> Pdf(string id, MattersDb db, LooseSheet sheets, CancellationToken ct) =>
         await sheets.Pdf(await Sheet(id, db, ct), ct);
 
     private static async Task<PaperContent?> Sheet(string id, MattersDb db, CancellationToken ct) =>

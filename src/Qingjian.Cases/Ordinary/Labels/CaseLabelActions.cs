@@ -78,7 +78,8 @@ internal static class CaseLabelActions
                 .ToListAsync(ct)
         );
 
-    private static async Task<Results<Ok<Made>, ProblemHttpResult>> Make(Form form, MattersDb db, PutCaseLabels put, LiveSignals live, CancellationToken ct)
+    [Signals("case-labels")]
+    private static async Task<Outcome<Made>> Make(Form form, MattersDb db, PutCaseLabels put, CancellationToken ct)
     {
         var name = form.Name?.Trim() ?? "";
         var fault =
@@ -91,7 +92,7 @@ internal static class CaseLabelActions
             : await db.Set<CaseLabel>().CountAsync(ct) >= Max ? Refusal.Of("label-many", $"标签最多{Max}个，请先删除不用的。")
             : null;
         if (fault is not null)
-            return fault.ToProblem();
+            return fault;
         var label = new CaseLabel
         {
             Id = NewId.Make(),
@@ -102,29 +103,26 @@ internal static class CaseLabelActions
         };
         db.Add(label);
         await put.Put(label, new AuditRecord("case.label.make", "case-label", label.Id, $"新建案件标签“{name}”"), ct);
-        live.Raise("case-labels");
-        return TypedResults.Ok(new Made(label.Id));
+        return new Made(label.Id);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, MattersDb db, LiveSignals live, CancellationToken ct)
+    [Signals("case-labels", "cases")]
+    private static async Task<Refusal?> Remove([ById<MattersDb>] CaseLabel label, MattersDb db, CancellationToken ct)
     {
-        if (await db.Set<CaseLabel>().SingleOrDefaultAsync(l => l.Id == id, ct) is not { } label)
-            return Problems.NotFound();
-        db.RemoveRange(await db.Set<CaseLabelled>().IgnoreQueryFilters().Where(l => l.LabelId == id).ToListAsync(ct));
+        db.RemoveRange(await db.Set<CaseLabelled>().IgnoreQueryFilters().Where(l => l.LabelId == label.Id).ToListAsync(ct));
         db.Remove(label);
-        await db.Commit(new AuditRecord("case.label.remove", "case-label", id, $"删除案件标签“{label.Name}”"), ct);
-        live.Raise("case-labels");
-        live.Raise("cases");
-        return TypedResults.NoContent();
+        await db.Commit(new AuditRecord("case.label.remove", "case-label", label.Id, $"删除案件标签“{label.Name}”"), ct);
+        return null;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Choose(string id, Chosen chosen, MattersDb db, LiveSignals live, CancellationToken ct)
+    [Signals("cases")]
+    private static async Task<Refusal?> Choose(string id, Chosen chosen, MattersDb db, CancellationToken ct)
     {
         if (!await db.Set<Case>().AnyAsync(c => c.Id == id, ct))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var names = chosen.Labels.Select(name => name.Trim()).Where(name => name.Length > 0).ToHashSet();
         if (names.Count > MaxOfCase || names.Any(name => name.Length > Longest || name.Contains(',')))
-            return Refusal.OfField("label-form", "labels", $"每件案件最多{MaxOfCase}个标签，每个不超过{Longest}字，不能有逗号。").ToProblem();
+            return Refusal.OfField("label-form", "labels", $"每件案件最多{MaxOfCase}个标签，每个不超过{Longest}字，不能有逗号。");
         var borne = await db.Set<CaseLabelled>().Where(l => l.CaseId == id).ToListAsync(ct);
         db.RemoveRange(borne.Where(l => l.LabelId is null && !names.Contains(l.Name)));
         names.ExceptWith(borne.Select(l => l.Name));
@@ -139,7 +137,6 @@ internal static class CaseLabelActions
                 }
             );
         await db.Commit(new AuditRecord("case.label", "case", id, chosen.Labels.Count > 0 ? $"标签：{string.Join('、', chosen.Labels)}" : "去掉手工标签"), ct);
-        live.Raise("cases");
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -16,25 +16,13 @@ internal static class CheckBasis
     }
 
     /// <param name="found">Aggravations as the form sends them, joined by commas.</param>
-    public static async Task<Results<Ok<Outlook>, ProblemHttpResult>> Handle(
-        string id,
-        string key,
-        int? violation,
-        decimal? counted,
-        string? compared,
-        string? found,
-        MattersDb db,
-        CaseLaw law,
-        CancellationToken ct
-    )
+    public static Outcome<Outlook> Handle([ById<MattersDb>] Case caseFile, string key, int? violation, decimal? counted, string? compared, string? found, MattersDb db, CaseLaw law)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile)
-            return Problems.NotFound();
         if (!caseFile.Violation(violation).Try(out var one, out var why))
-            return why.ToProblem();
+            return why;
         var candidates = law.Candidates(caseFile, one, db.Today);
         if (candidates.FirstOrDefault(c => c.Key == key) is not { } chosen)
-            return Refusal.OfField("no-candidate", "key", "所选依据不在候选之内，请刷新后重新选择。").ToProblem();
+            return Refusal.OfField("no-candidate", "key", "所选依据不在候选之内，请刷新后重新选择。");
         var basis = new LawChoice(chosen, candidates, "", "", db.Now)
         {
             Counted = counted is > 0 and < 1_000_000_000_000 ? counted : null,
@@ -52,6 +40,6 @@ internal static class CheckBasis
             .Union(comparison?.Conditions ?? [])
             .Where(each => each != tier.If && (each != Aggravation.Defied || !caseFile.Defied()));
         var powerless = law.NotOurs(chosen, caseFile.Agency.Division, db.Today) ?? law.Unassigned(chosen, caseFile.Division, db.Today)?.Message;
-        return TypedResults.Ok(new Outlook(chosen.Counts() ?? comparison?.Other?.Counts(), [.. conditions.Order()], comparison) { Powerless = powerless });
+        return new Outlook(chosen.Counts() ?? comparison?.Other?.Counts(), [.. conditions.Order()], comparison) { Powerless = powerless };
     }
 }

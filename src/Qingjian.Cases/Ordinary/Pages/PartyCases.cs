@@ -93,7 +93,7 @@ internal static class PartyCases
 
     public static void Map(RouteGroupBuilder mine) => mine.MapGet("/{id}", Read).Requires(Permission.StateDefence).WithSummary("本企业的案件详情");
 
-    private static async Task<Results<Ok<PartyCase>, ProblemHttpResult>> Read(
+    private static async Task<Outcome<PartyCase>> Read(
         string id,
         MattersDb db,
         Debts debts,
@@ -103,7 +103,7 @@ internal static class PartyCases
     )
     {
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id && c.ToldParty, ct) is not { } caseFile)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var today = db.Today;
         var owners = caseFile.Owners();
         var papers = await db.Set<Paper>().AsNoTracking().Where(p => owners.Contains(p.OwnerId) && p.ForParty).OldestFirst().ToListAsync(ct);
@@ -120,8 +120,7 @@ internal static class PartyCases
             && papers.TrueForAll(p => p.Service is null)
             && await db.Set<Step>().AnyAsync(step => step.ObjectId == id && step.Kind == "case.invite-to-confirm", ct);
         var next = (await workflow.NextActions(caseFile, ct)).Where(each => each.Blocked is null).Select(each => each.Act).ToHashSet();
-        return TypedResults.Ok(
-            new PartyCase(
+        return new PartyCase(
                 caseFile.Id,
                 caseFile.Title,
                 caseFile.State.InChinese(),
@@ -171,8 +170,7 @@ internal static class PartyCases
                 MayNameAgent = next.Contains("nameAgent"),
                 Undone = [.. caseFile.Undone.Where(each => each.Decision.ReceivedOn is not null).Select(Said)],
                 Court = caseFile.Execution is { } execution ? [.. OfCourt(execution)] : [],
-            }
-        );
+            };
     }
 
     /// <summary>The decision that the party has got. That of an imported, closed case counts although the day of its service is not known.</summary>

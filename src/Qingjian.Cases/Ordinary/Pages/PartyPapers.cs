@@ -11,27 +11,27 @@ internal static class PartyPapers
         mine.MapGet("/{id}/papers/{paper}/ofd", Ofd).Requires(Permission.StateDefence).WithSummary("下载送达本企业的盖章文书（OFD）");
     }
 
-    private static async Task<Results<Ok<ReadPaper.PaperText>, ProblemHttpResult>> Text(
+    private static async Task<Outcome<ReadPaper.PaperText>> Text(
         string id,
         string paper,
         MattersDb db,
         PublicSite site,
         CancellationToken ct
-    ) => await Served(db, id, paper, ct) is { } served ? TypedResults.Ok(await ReadPaper.View(db, site, served, true, ct)) : Problems.NotFound();
+    ) => await Served(db, id, paper, ct) is { } served ? await ReadPaper.View(db, site, served, true, ct) : Refusal.NotFound;
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, string paper, MattersDb db, CancellationToken ct) =>
-        await Served(db, id, paper, ct) is { } served ? await ReadPaper.Bytes(db, served, ct) : Problems.NotFound();
+    private static async Task<Outcome<FileContentHttpResult>> Docx(string id, string paper, MattersDb db, CancellationToken ct) =>
+        await Served(db, id, paper, ct) is { } served ? await ReadPaper.Bytes(db, served, ct) : Refusal.NotFound;
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(
+    private static async Task<Outcome<FileContentHttpResult>> Pdf(
         string id,
         string paper,
         MattersDb db,
         PdfConverter converter,
         CancellationToken ct
-    ) => await Served(db, id, paper, ct) is { } served ? await ReadPaper.Converted(db, served, converter, ct) : Problems.NotFound();
+    ) => await Served(db, id, paper, ct) is { } served ? await ReadPaper.Converted(db, served, converter, ct) : Refusal.NotFound;
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Ofd(string id, string paper, MattersDb db, CancellationToken ct) =>
-        await Served(db, id, paper, ct) is { } served ? await ReadPaper.StampedOfd(db, served, ct) : Problems.NotFound();
+    private static async Task<Outcome<FileContentHttpResult>> Ofd(string id, string paper, MattersDb db, CancellationToken ct) =>
+        await Served(db, id, paper, ct) is { } served ? await ReadPaper.StampedOfd(db, served, ct) : Refusal.NotFound;
 
     // The case carries the enterprise, so the filter of cases decides whose papers these are.
     public static async Task<Paper?> Served(MattersDb db, string id, string paper, CancellationToken ct)

@@ -44,23 +44,23 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase mak
     public static void Map(RouteGroupBuilder clues) =>
         clues.MapPost("/{clue}/case-preview", Handle).Requires(Permission.InvestigateCases).WithSummary("预览提请立案：案件名称、案卷还缺什么、立案审批表");
 
-    private static Task<Results<Ok<Outlook>, ProblemHttpResult>> Handle(
+    private static Task<Outcome<Outlook>> Handle(
         string clue,
         ProposeFiling.Request request,
         PreviewFiling preview,
         CancellationToken ct
     ) => preview.Read(clue, request, ct);
 
-    private async Task<Results<Ok<Outlook>, ProblemHttpResult>> Read(string id, ProposeFiling.Request request, CancellationToken ct)
+    private async Task<Outcome<Outlook>> Read(string id, ProposeFiling.Request request, CancellationToken ct)
     {
         if (await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } clue)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var along = await origin.Along(clue, request.ActFrom, request.ActTo, ct);
         var draft = await origin.Draft(clue, along, ct);
         if ((request.OwnName ? draft.Branch : draft.Agency) is not { } agency)
-            return ProposeFiling.NoAgency.ToProblem();
+            return ProposeFiling.NoAgency;
         if (FilingRules.ActDays.WhyNow((request.ActFrom ?? draft.ActFrom, request.ActTo ?? draft.ActTo, db.Today)) is { } days)
-            return days.ToProblem();
+            return days;
         var officers = draft.Officers.Take(2).Select(one => new CaseRole(one.PersonId, one.Name, CaseRoleKind.Investigator, one.Certificate, "", db.Today));
         var caseFile = making.Of(clue, draft, request, SoFar(request.Party, draft.Party), agency, officers);
         var rests = making.Rest(caseFile, request).Try(out var left, out _) || making.Rest(caseFile, request with { BasisKey = null }).Try(out left, out _);
@@ -72,8 +72,7 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase mak
         if (doubles.Count > 0)
             await once.Explain(caseFile, request.AnotherAct, ct);
         var chosen = one.Law?.Chosen ?? candidates.FirstOrDefault(each => each.Key == request.BasisKey);
-        return TypedResults.Ok(
-            new Outlook(
+        return new Outlook(
                 rests ? caseFile.Heading() : null,
                 left is { Length: > 0 } ? left : OldOrLighter.Note(candidates, one.ActTo, db.Today) ?? OldOrLighter.Lasting(candidates, one.ActFrom),
                 law.Lapsed(one)?.Message,
@@ -86,8 +85,7 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase mak
             )
             {
                 Doubles = doubles,
-            }
-        );
+            };
     }
 
     // A number that is half typed does not hide the name.

@@ -228,37 +228,13 @@ internal static class ReadCase
         cases.MapGet("/{id}/basis-outlook", CheckBasis.Handle).Requires(Permission.ReadCases).WithSummary("选定某一档依据后的新旧法比较和可以认定的情形");
     }
 
-    private static async Task<Results<Ok<CaseFile>, ProblemHttpResult>> Handle(
-        string id,
-        MattersDb db,
-        Workflow<Case> workflow,
-        CaseLaw law,
-        Debts debts,
-        PaperTrust trust,
-        Mandates mandates,
-        SubProcedureStore sideTracks,
-        Clocks timing,
-        ElementLaw elementLaw,
-        Rulebook book,
-        IExpertAdvice advice,
-        CaseServices services,
-        ISources sources,
-        ChangedGoal changed,
-        OneFine once,
-        DiscussionLaw discussions,
-        CaseDesks desks,
-        LaterSteps later,
-        ICrimeHints hints,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<CaseFile>> Handle([ById<MattersDb>] Case caseFile, MattersDb db, Workflow<Case> workflow, CaseLaw law, Debts debts, PaperTrust trust, Mandates mandates, SubProcedureStore sideTracks, Clocks timing, ElementLaw elementLaw, Rulebook book, IExpertAdvice advice, CaseServices services, ISources sources, ChangedGoal changed, OneFine once, DiscussionLaw discussions, CaseDesks desks, LaterSteps later, ICrimeHints hints, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile)
-            return Problems.NotFound();
         var today = db.Today;
-        var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id).OrderBy(e => e.Ordinal).ToListAsync(ct);
+        var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == caseFile.Id).OrderBy(e => e.Ordinal).ToListAsync(ct);
         var clocks = await db.Set<DeadlineInstance>()
             .AsNoTracking()
-            .Where(d => d.OwnerId == id)
+            .Where(d => d.OwnerId == caseFile.Id)
             .OrderBy(d => d.Position)
             .ThenBy(d => d.OpenedAt)
             .ToListAsync(ct);
@@ -281,7 +257,7 @@ internal static class ReadCase
                     PortalWarning = online ? await PortalService.Warning(db, paper, ct) : null,
                 }
             );
-        string[] origins = [.. owners, caseFile.ClueId, caseFile.InspectionId ?? "", .. (await advice.On([id], ct)).Select(each => each.Id)];
+        string[] origins = [.. owners, caseFile.ClueId, caseFile.InspectionId ?? "", .. (await advice.On([caseFile.Id], ct)).Select(each => each.Id)];
         var procedures = await sideTracks.Of(caseFile, ct);
         var line = await db.KnownSteps().Of(origins).ToListAsync(ct);
         var clock = ListCases.Nearest(clocks.Where(c => c.DoneOn is null), today);
@@ -293,9 +269,9 @@ internal static class ReadCase
         var expected = caseFile.Decision is null && LaterSteps.Expected(caseFile) is { } likely && discussions.Of(caseFile, likely, today).Why is not null;
         var staff = await desks.Of(caseFile, ct);
         var elements = await elementLaw.Proven(caseFile, evidence, db, ct);
-        List<int> pardoned = [.. caseFile.State == CaseState.Investigating ? await CaseGround.Pardoned(db, id, ct) : []];
+        List<int> pardoned = [.. caseFile.State == CaseState.Investigating ? await CaseGround.Pardoned(db, caseFile.Id, ct) : []];
         var gaps = ElementProof.Gaps(elements, caseFile.Punished(caseFile.Report?.Proposed).Where(one => !pardoned.Contains(one.Number)));
-        var samplings = evidence.Exists(each => each.MonitoringReport) ? await Sampling.Of(db, id, ct) : [];
+        var samplings = evidence.Exists(each => each.MonitoringReport) ? await Sampling.Of(db, caseFile.Id, ct) : [];
         var doubles = caseFile.State is CaseState.Filing or CaseState.Filed or CaseState.Investigating ? await once.Open(caseFile, ct) : [];
         var clue = await db.Clues.AsNoTracking().SingleOrDefaultAsync(c => c.Id == caseFile.ClueId, ct);
         var withheld = caseFile.Visits.Count == 0 ? [] : await db.WithheldVisits().Select(visit => visit.ObjectId).ToListAsync(ct);
@@ -321,8 +297,7 @@ internal static class ReadCase
             .Awaiting(procedures)
             .Chaired(caseFile.Hearing, staff, db.Caller.PersonId)
             .Cautioned(caseFile, string.Concat(papers.Select(paper => paper.PortalWarning).Distinct()) + await db.MissingSignatures(issued, ct));
-        return TypedResults.Ok(
-            new CaseFile(
+        return new CaseFile(
                 caseFile,
                 caseFile.State.InChinese(),
                 CaseSources.WordOf(caseFile.SourceCode),
@@ -351,7 +326,7 @@ internal static class ReadCase
                 Goal = await changed.Of(caseFile, goal, ct),
                 RegisteredParty = caseFile.EnterpriseId is { } firm && await sources.Enterprise(firm, ct) is { } source ? Party.Of(source) : null,
                 Tracks = [.. procedures.Select(procedure => TrackLine.For(procedure, db.Caller, db.Now))],
-                Sealed = await db.CaseSeals.AnyAsync(seal => seal.ObjectId == id, ct),
+                Sealed = await db.CaseSeals.AnyAsync(seal => seal.ObjectId == caseFile.Id, ct),
                 ClosingGrounds = CaseStateMachine.Closable.Contains(caseFile.State) ? ClosingGrounds.Fitting(caseFile, (await debts.Book(caseFile, ct)).On(today), procedures) : [],
                 OpenProblems = CaseStateMachine.Closable.Contains(caseFile.State) || caseFile.State == CaseState.Closed ? await CaseProblems.Open(db, caseFile, ct) : [],
                 Elements = elements,
@@ -376,7 +351,7 @@ internal static class ReadCase
                     : null,
                 Labels = await db.Set<CaseLabelled>()
                     .AsNoTracking()
-                    .Where(l => l.CaseId == id)
+                    .Where(l => l.CaseId == caseFile.Id)
                     .OrderBy(l => l.Name)
                     .Select(l => new LabelView(l.Name, l.LabelId == null))
                     .ToListAsync(ct),
@@ -384,8 +359,7 @@ internal static class ReadCase
                 Orders = caseFile.Orders(),
                 OriginalId = caseFile.OriginalId,
                 Daily = caseFile.Daily,
-            }
-        );
+            };
     }
 
     public static PaperView View(Paper paper) =>

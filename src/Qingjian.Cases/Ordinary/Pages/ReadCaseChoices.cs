@@ -53,26 +53,14 @@ internal static class ReadCaseChoices
         public string? Element { get; init; }
     }
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(
-        string id,
-        int? violation,
-        MattersDb db,
-        CaseLaw law,
-        ApprovalLaw approvals,
-        IWeighing weighing,
-        ElementLaw elements,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<View>> Handle([ById<MattersDb>] Case caseFile, int? violation, MattersDb db, CaseLaw law, ApprovalLaw approvals, IWeighing weighing, ElementLaw elements, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile)
-            return Problems.NotFound();
         if (!caseFile.Violation(violation).Try(out var one, out var why))
-            return why.ToProblem();
+            return why;
         var today = db.Today;
         var candidates = law.Candidates(caseFile, one, today);
         var fitting = candidates.ToLookup(c => c.Fits(caseFile.Party));
-        return TypedResults.Ok(
-            new View(
+        return new View(
                 [.. fitting[true]],
                 OldOrLighter.Note(candidates, one.ActTo, today) ?? OldOrLighter.Lasting(candidates, one.ActFrom),
                 [
@@ -107,7 +95,6 @@ internal static class ReadCaseChoices
             {
                 Unfitting = [.. fitting[false]],
                 Sampling = elements.Methods(caseFile.ActTo),
-            }
-        );
+            };
     }
 }

@@ -50,7 +50,7 @@ internal static class SuggestFine
     public static void Map(RouteGroupBuilder cases) =>
         cases.MapPost("/{id}/assess/suggest", Handle).Requires(Permission.InvestigateCases).WithSummary("试算建议的罚款金额");
 
-    private static async Task<Results<Ok<Suggestion>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Suggestion>> Handle(
         string id,
         Request request,
         MattersDb db,
@@ -59,9 +59,9 @@ internal static class SuggestFine
     )
     {
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!caseFile.Violation(request.Violation).Try(out var one, out var why))
-            return why.ToProblem();
+            return why;
         var cut = CaseGround.CutOf(
             await db.Set<CaseGround>().AsNoTracking().Where(each => each.CaseId == id && each.Violation == one.Number).ToListAsync(ct)
         );
@@ -71,11 +71,10 @@ internal static class SuggestFine
             !(await weighing.Table(caseFile, one, request.TableId, ct)).Try(out var table, out why)
             || !Judgement.Discretion.Discretion.Suggest(table, choices, adjustment).Try(out var result, out why)
         )
-            return why.ToProblem();
+            return why;
         var sways = Sensitivity.Of(table, choices, adjustment);
         var known = await weighing.Known(caseFile, one, table.LooksBackFromAct, ct);
-        return TypedResults.Ok(
-            new Suggestion(result.Base, result.Final, result.NeedsCollectiveDiscussion, table.ExampleOnly, result.Working, result.Rulings)
+        return new Suggestion(result.Base, result.Final, result.NeedsCollectiveDiscussion, table.ExampleOnly, result.Working, result.Rulings)
             {
                 Paragraph = result.Paragraph,
                 Steps = result.Steps,
@@ -83,8 +82,7 @@ internal static class SuggestFine
                 Sways = sways,
                 Edges = [.. table.Factors.Zip(sways, (factor, sway) => Edge(factor, sway, known)).OfType<string>()],
                 Interval = table.GivesInterval,
-            }
-        );
+            };
     }
 
     // 持续天数如果是30而不是31，罚款为…

@@ -19,24 +19,20 @@ internal static class ReadLinked
 
     public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/linked", Handle).Requires(Permission.ReadCases).WithSummary("双罚的关联案件");
 
-    private static async Task<Results<Ok<Family>, ProblemHttpResult>> Handle(string id, MattersDb db, LinkedCases linked, CancellationToken ct)
+    private static async Task<Outcome<Family>> Handle([ById<MattersDb>] Case caseFile, MattersDb db, LinkedCases linked, CancellationToken ct)
     {
-        if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } caseFile)
-            return Problems.NotFound();
-        var first = caseFile.FirmCaseId ?? id;
+        var first = caseFile.FirmCaseId ?? caseFile.Id;
         var others = await db.Set<Case>()
             .AsNoTracking()
-            .Where(each => each.Id != id && (each.Id == first || each.FirmCaseId == first))
+            .Where(each => each.Id != caseFile.Id && (each.Id == first || each.FirmCaseId == first))
             .OrderBy(each => each.CreatedAt)
             .ToListAsync(ct);
         var provided = linked.Possible(caseFile) ? caseFile.Violations().SelectMany(linked.Provisions) : [];
-        return TypedResults.Ok(
-            new Family(
+        return new Family(
                 [.. provided.Select(each => $"{each.Tier!.Persons!.Penalty ?? each.PenaltyLaw}：{each.Tier.Persons.Said()}").Distinct()],
                 caseFile.Forgone.Find(each => each.Step == LinkedCases.Step),
                 [.. others.OrderBy(each => each.Id != first).Select(LineOf)]
-            )
-        );
+            );
     }
 
     private static Line LineOf(Case other) =>

@@ -7,16 +7,16 @@ internal sealed class LooseSheet(MattersDb db, PdfConverter converter)
 {
     public const string PdfType = "application/pdf";
 
-    public Results<FileContentHttpResult, ProblemHttpResult> Docx(PaperContent? sheet) =>
-        sheet is null ? Problems.NotFound() : TypedResults.File(Write(sheet), ReadPaper.DocxType, $"{sheet.Title}.docx");
+    public Outcome<FileContentHttpResult> Docx(PaperContent? sheet) =>
+        sheet is null ? Refusal.NotFound : TypedResults.File(Write(sheet), ReadPaper.DocxType, $"{sheet.Title}.docx");
 
-    public async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(PaperContent? sheet, CancellationToken ct)
+    public async Task<Outcome<FileContentHttpResult>> Pdf(PaperContent? sheet, CancellationToken ct)
     {
         if (sheet is null)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         return (await converter.Convert(Write(sheet), Digest(sheet), ct)).Try(out var pdf, out var why)
             ? TypedResults.File(pdf, PdfType, $"{sheet.Title}.pdf")
-            : why.ToProblem(StatusCodes.Status503ServiceUnavailable);
+            : why.WithStatus(StatusCodes.Status503ServiceUnavailable);
     }
 
     /// <summary>SHA-256 of what it says.</summary>

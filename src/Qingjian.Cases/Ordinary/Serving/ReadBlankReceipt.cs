@@ -28,14 +28,14 @@ internal sealed class ReadBlankReceipt(MattersDb db, SubProcedureStore procedure
             .WithSummary("下载空白送达回证（PDF）");
     }
 
-    private async Task<Results<Ok<Answer>, ProblemHttpResult>> Text(string id, CancellationToken ct) =>
+    private async Task<Outcome<Answer>> Text(string id, CancellationToken ct) =>
         await db.Set<Paper>().AnyAsync(paper => paper.Id == id, ct)
-            ? TypedResults.Ok(new Answer(await Of(id, ct) is { } sheet ? ReadPaper.PaperSheet.Of(sheet) : null))
-            : Problems.NotFound();
+            ? new Answer(await Of(id, ct) is { } sheet ? ReadPaper.PaperSheet.Of(sheet) : null)
+            : Refusal.NotFound;
 
-    private async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, CancellationToken ct) => sheets.Docx(await Of(id, ct));
+    private async Task<Outcome<FileContentHttpResult>> Docx(string id, CancellationToken ct) => sheets.Docx(await Of(id, ct));
 
-    private async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(string id, CancellationToken ct) => await sheets.Pdf(await Of(id, ct), ct);
+    private async Task<Outcome<FileContentHttpResult>> Pdf(string id, CancellationToken ct) => await sheets.Pdf(await Of(id, ct), ct);
 
     private async Task<PaperContent?> Of(string id, CancellationToken ct)
     {

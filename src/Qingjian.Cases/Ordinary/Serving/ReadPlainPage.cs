@@ -31,13 +31,13 @@ internal sealed class ReadPlainPage(MattersDb db, SubProcedureStore procedures, 
 
     private Task<Paper?> Find(string id, CancellationToken ct) => db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(paper => paper.Id == id, ct);
 
-    private async Task<Results<Ok<Answer>, ProblemHttpResult>> Text(Paper? paper, CancellationToken ct) =>
-        paper is null ? Problems.NotFound() : TypedResults.Ok(new Answer(await Of(paper, ct) is { } page ? ReadPaper.PaperSheet.Of(page) : null));
+    private async Task<Outcome<Answer>> Text(Paper? paper, CancellationToken ct) =>
+        paper is null ? Refusal.NotFound : new Answer(await Of(paper, ct) is { } page ? ReadPaper.PaperSheet.Of(page) : null);
 
-    private async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(Paper? paper, CancellationToken ct) =>
+    private async Task<Outcome<FileContentHttpResult>> Docx(Paper? paper, CancellationToken ct) =>
         paper is not null && await Of(paper, ct) is { } page
             ? TypedResults.File(PaperWriter.Write(page, PaperLook.Official, db.Now), ReadPaper.DocxType, $"{page.Title} {paper.Number}.docx")
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
     private async Task<PaperContent?> Of(Paper paper, CancellationToken ct)
     {

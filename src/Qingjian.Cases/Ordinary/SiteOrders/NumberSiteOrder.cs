@@ -16,21 +16,21 @@ internal sealed class NumberSiteOrder(MattersDb db, IAgencies agencies, NumberBo
 
     internal sealed record Given(string Number);
 
-    public async Task<Results<Ok<Given>, ProblemHttpResult>> Handle(Request request, CancellationToken ct)
+    public async Task<Outcome<Given>> Handle(Request request, CancellationToken ct)
     {
         var me = db.Caller.PersonId;
         if (await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.NotebookId && each.PersonId == me, ct) is not { } visit)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (request.Served is < 0 or >= MaxOfVisit)
-            return Refusal.Of("order-numbers", $"一次检查最多取{MaxOfVisit}个文号。").ToProblem();
+            return Refusal.Of("order-numbers", $"一次检查最多取{MaxOfVisit}个文号。");
         var paperId = PaperId(visit, request.Served);
         if (await db.Set<PaperNumber>().AsNoTracking().FirstOrDefaultAsync(each => each.PaperId == paperId, ct) is { } taken)
-            return TypedResults.Ok(new Given(taken.Number));
+            return new Given(taken.Number);
         if (await agencies.For(visit.Division, ct) is not { } agency)
-            return ProposeFiling.NoAgency.ToProblem();
+            return ProposeFiling.NoAgency;
         var number = await numbers.Reserve(db, agency, "DOC15", paperId, ct);
         await db.Commit(new AuditRecord("site-order.number", "notebook", visit.Id, $"为现场责令改正取文号 {number}"), ct);
-        return TypedResults.Ok(new Given(number));
+        return new Given(number);
     }
 
     /// <summary>The row of a number that was given for a visit and has no paper yet; null for any other number.</summary>

@@ -41,21 +41,21 @@ internal sealed class ReceiveSiteOrder(
     internal sealed record Line(string Kind, string Text);
 
     /// <param name="officerId">On whose phone it was made.</param>
-    public async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, string officerId, CancellationToken ct)
+    public async Task<Refusal?> Handle(Request request, string officerId, CancellationToken ct)
     {
         var visit = await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.NotebookId && each.PersonId == officerId, ct);
         if (visit is null)
-            return Refusal.Of("visit-unknown", "这次检查的现场记录还没有传到，传到以后会自动再试。").ToProblem();
+            return Refusal.Of("visit-unknown", "这次检查的现场记录还没有传到，传到以后会自动再试。");
         var id = SignedReceipt.RowId(officerId, request.Id);
         if (await db.Set<SiteOrder>().IgnoreQueryFilters().AnyAsync(each => each.Id == id, ct))
-            return TypedResults.NoContent();
+            return null;
         if (!IsWhole(request))
-            return Refusal.Of("order-incomplete", "决定书的文字与所记的当事人、改正内容或者期限不一致。请保留手机里的数据，并联系系统管理员。").ToProblem();
+            return Refusal.Of("order-incomplete", "决定书的文字与所记的当事人、改正内容或者期限不一致。请保留手机里的数据，并联系系统管理员。");
         if (await agencies.For(visit.Division, ct) is not { } agency)
-            return Refusal.Of("no-agency", "这个区县还没有登记生态环境局，请安全管理员登记，之后会自动再试。").ToProblem();
+            return Refusal.Of("no-agency", "这个区县还没有登记生态环境局，请安全管理员登记，之后会自动再试。");
         var (signed, day) = (request.Receipt, BeijingTime.DayOf(request.MadeAt));
         if (!(await signed.Store(files, request.Number, visit.Division, ct)).Try(out var sheet, out var why))
-            return why.ToProblem();
+            return why;
 
         var reserved = await NumberSiteOrder.Reserved(db, visit, request.Number, ct);
         var order = new SiteOrder
@@ -108,7 +108,7 @@ internal sealed class ReceiveSiteOrder(
         if (await db.CaseOf(order, ct) is { } caseFile && caseFile.Takes(order) && await work.RunAction<Case, TakeSiteOrder, SiteOrder>(caseFile, order) is null)
             (order.State, order.CaseId) = (SiteOrderState.InCase, caseFile.Id);
         await workflow.Commit(order, work);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private async Task<string?> SourceOf(Notebook visit, CancellationToken ct) =>

@@ -19,10 +19,10 @@ internal static class ReadSubProcedure
     public static void Map(RouteGroupBuilder cases) =>
         cases.MapGet("/{id}/tracks/{track}", Handle).Requires(Permission.ReadCases).WithSummary("案件的一项并行程序的详情");
 
-    private static async Task<Results<Ok<TrackFile>, ProblemHttpResult>> Handle(string id, string track, MattersDb db, Workflow<Case> workflow, CancellationToken ct)
+    private static async Task<Outcome<TrackFile>> Handle(string id, string track, MattersDb db, Workflow<Case> workflow, CancellationToken ct)
     {
         if (await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, ct) is not { } caseFile || caseFile.Tracks.All(each => each.Id != track))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var online = await PortalService.Consent(db, caseFile, ct) is not null;
         var papers = new List<ReadCase.PaperView>();
         foreach (var paper in await db.Set<Paper>().AsNoTracking().Where(p => p.OwnerId == track).OldestFirst().ToListAsync(ct))
@@ -34,12 +34,10 @@ internal static class ReadSubProcedure
             .ThenBy(d => d.OpenedAt)
             .ToListAsync(ct);
         var evidence = await db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == id).OrderBy(e => e.Ordinal).ToListAsync(ct);
-        return TypedResults.Ok(
-            new TrackFile(caseFile.Version, clocks.ConvertAll(ClockLine.Of), papers)
+        return new TrackFile(caseFile.Version, clocks.ConvertAll(ClockLine.Of), papers)
             {
                 Facts = caseFile.AllFacts(),
                 Evidence = [.. evidence.Select(one => new ReadCase.EvidenceView(one, one.Kind.InChinese(), []))],
-            }
-        );
+            };
     }
 }

@@ -43,25 +43,24 @@ internal static class WhatIf
                 .ToList()
         );
 
-    private static Results<Ok<List<Answer>>, ProblemHttpResult> Suppose([AsParameters] Question asked, Rulebook book)
+    private static Outcome<List<Answer>> Suppose([AsParameters] Question asked, Rulebook book)
     {
         if (asked.On.Year > 9000 || book.DeadlinesOn(asked.On) is not { } table)
-            return Refusal.OfField("what-if-day", "on", "这一天没有适用的期限表，请另选日期。").ToProblem();
+            return Refusal.OfField("what-if-day", "on", "这一天没有适用的期限表，请另选日期。");
         if (InDays(table).FirstOrDefault(rule => rule.Key == asked.Key) is not { } limit)
-            return Refusal.OfField("what-if-limit", "key", "没有这项期限，请从列表中选择。").ToProblem();
+            return Refusal.OfField("what-if-limit", "key", "没有这项期限，请从列表中选择。");
         if (asked.Extensions < 0 || asked.Extensions > Steps(limit).Count)
             return Refusal
-                .OfField("extension-not-listed", "extensions", $"“{limit.Name}”依法最多延长{Steps(limit).Count}次（{limit.Source}），请改正次数。")
-                .ToProblem();
+                .OfField("extension-not-listed", "extensions", $"“{limit.Name}”依法最多延长{Steps(limit).Count}次（{limit.Source}），请改正次数。");
         if (asked.PausedDays < 0 || asked.PausedDays > (limit.Pauses.Count > 0 ? MaxPausedDays : 0))
-            return Refusal.OfField("pause-not-listed", "pausedDays", $"“{limit.Name}”不能扣除{asked.PausedDays}日（{limit.Source}），请改正天数。").ToProblem();
+            return Refusal.OfField("pause-not-listed", "pausedDays", $"“{limit.Name}”不能扣除{asked.PausedDays}日（{limit.Source}），请改正天数。");
         var own = new DeadlineRequest(limit.Key, asked.On)
         {
             Extensions = [.. Steps(limit).Take(asked.Extensions).Select(step => new ExtensionGrant(step))],
             Pauses = asked.PausedDays == 0 ? [] : [new(asked.On.AddDays(1), asked.On.AddDays(asked.PausedDays + 1), limit.Pauses[0].Reason)],
         };
         var others = InDays(table).Where(rule => rule.Key != limit.Key && EventOf(rule) == EventOf(limit));
-        return TypedResults.Ok(others.Select(rule => Of(rule, new(rule.Key, asked.On))).Prepend(Of(limit, own)).ToList());
+        return others.Select(rule => Of(rule, new(rule.Key, asked.On))).Prepend(Of(limit, own)).ToList();
 
         Answer Of(DeadlineRule rule, DeadlineRequest request)
         {

@@ -41,10 +41,10 @@ internal static class ListRounds
         rounds.MapGet("/{id}/file", Download).Requires(Permission.ReadCases).WithSummary("下载评查批次抽取的核验文件");
 
     // The picks are those that lie before the reviewers, not what the method would give: that is what a reader compares them with.
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken ct)
     {
         if (await db.Set<ReviewRound>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { Value: { } value } round)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == id, ct);
         var drawn = await db.Set<FileReview>().AsNoTracking().Where(each => each.RoundId == id).OrderBy(each => each.Place).ToListAsync(ct);
         var picks = drawn.ConvertAll(each => new DrawPick(each.Division[..6], each.CaseId, []));

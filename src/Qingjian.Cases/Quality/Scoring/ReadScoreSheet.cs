@@ -20,22 +20,20 @@ internal static class ReadScoreSheet
 
     public static void Map(RouteGroupBuilder reviews) => reviews.MapGet("/{id}/sheet", Handle).Requires(Permission.ReadCases).WithSummary("案卷评查的评分表");
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, MattersDb db, FileReader reader, ScoringLaw law, CancellationToken ct)
+    private static async Task<Outcome<View>> Handle(string id, MattersDb db, FileReader reader, ScoringLaw law, CancellationToken ct)
     {
         if (
             await db.Set<FileReview>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } review
             || await reader.Read(review.CaseId, ct) is not { } file
         )
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var rules = law.On(BeijingTime.DayOf(review.DrawnAt));
-        return TypedResults.Ok(
-            new View(
+        return new View(
                 $"{rules.Title}，{rules.Document}",
                 ItemOnFile.Of(rules.Body.SheetOf(review.Kind), file),
                 rules.Body.Deductions,
                 rules.Body.Defects,
                 FatalDefects.Of(file)
-            )
-        );
+            );
     }
 }

@@ -22,7 +22,7 @@ internal static class SealRound
 
     internal sealed record Sealed(string Id);
 
-    public static async Task<Results<Ok<Sealed>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Sealed>> Handle(
         Request request,
         MattersDb db,
         Workflow<ReviewRound> workflow,
@@ -33,7 +33,7 @@ internal static class SealRound
     {
         var today = db.Today;
         if ((FormFields.Validate(request) ?? Unfit(request, today)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var paper = $"|{law.On(today).Body.SheetOf(request.Kind).Paper}|";
         var cases = await db.Set<CaseTally>()
             .Where(each => each.ClosedOn >= request.ClosedFrom && each.ClosedOn <= request.ClosedTo && each.Papers.Contains(paper))
@@ -54,9 +54,9 @@ internal static class SealRound
             .ToList();
         var picked = classes.Sum(each => each.Count);
         if (picked == 0)
-            return Refusal.OfField("round-empty", "closedFrom", $"这段时间没有结案的{request.Kind.InChinese()}案卷，请换一个时段或者类型。").ToProblem();
+            return Refusal.OfField("round-empty", "closedFrom", $"这段时间没有结案的{request.Kind.InChinese()}案卷，请换一个时段或者类型。");
         if (cases.Count > MaxListed || picked > MaxPicked)
-            return Refusal.Of("round-large", $"一个批次最多从{MaxListed}卷中抽取{MaxPicked}卷，请缩短时段或者减少卷数。").ToProblem();
+            return Refusal.Of("round-large", $"一个批次最多从{MaxListed}卷中抽取{MaxPicked}卷，请缩短时段或者减少卷数。");
 
         var (id, secret) = (NewId.Make(), RandomNumberGenerator.GetBytes(Drawing.SecretBytes));
         var pool = new DrawPool(id, Team: 0, MostVisits: 0, classes, objects, [], []).Write();
@@ -81,7 +81,7 @@ internal static class SealRound
             round,
             workflow.BeginCreate(round, "seal", $"封存名单：{cases.Count}卷中抽取{picked}卷", ct).AttachDigest(round.PoolDigest).AddEvidenceDetail(new { round.SecretDigest })
         );
-        return TypedResults.Ok(new Sealed(id));
+        return new Sealed(id);
     }
 
     private static Refusal? Unfit(Request request, DateOnly today) =>

@@ -36,7 +36,7 @@ internal static class ListDamageClaims
     };
 
     /// <summary>A file of an entry, for whoever sees the claim, wherever it was uploaded.</summary>
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Open(
+    public static async Task<Outcome<FileStreamHttpResult>> Open(
         string id,
         string file,
         MattersDb db,
@@ -46,5 +46,5 @@ internal static class ListDamageClaims
     ) =>
         await db.Set<DamageClaim>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } claim && claim.Files().Contains(file)
             ? await files.ShowNamed(file, http, ct)
-            : Problems.NotFound();
+            : Refusal.NotFound;
 }

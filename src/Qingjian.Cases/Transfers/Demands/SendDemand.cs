@@ -18,15 +18,13 @@ internal static class SendDemand
 
     public static void Map(RouteGroupBuilder demands) => demands.MapPost("/", Handle).Requires(Permission.SuperviseTransfers).WithSummary("提出检察意见");
 
-    private static async Task<Results<Created<Sent>, ProblemHttpResult>> Handle(Request request, MattersDb db, Workflow<Case> workflow, CancellationToken ct)
+    private static async Task<Outcome<Created<Sent>>> Handle([Validated] Request request, MattersDb db, Workflow<Case> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } unfit)
-            return unfit.ToProblem();
         var number = DocumentNumber.Read(request.CaseNumber);
         var owners = await db.Set<Paper>().Where(paper => paper.Number == number).Select(paper => paper.OwnerId).ToListAsync(ct);
         var caseFile = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => owners.Contains(each.Id), ct);
         if (caseFile is null || CodeText.Normalise(caseFile.Party.Name, out _) != CodeText.Normalise(request.PartyName, out _))
-            return Refusal.OfField("case-unknown", "caseNumber", "本辖区没有当事人和文号都相符的案件，请核对，或者向生态环境部门查询。").ToProblem();
+            return Refusal.OfField("case-unknown", "caseNumber", "本辖区没有当事人和文号都相符的案件，请核对，或者向生态环境部门查询。");
         var input = new EnterDemand.Request(caseFile.Version, request.Procuratorate, request.Number, request.Text, FileIds: request.FileIds);
         if (!(await workflow.RunForUser<EnterDemand, EnterDemand.Request>(caseFile.Id, input, ct)).Try(out var done, out var problem))
             return problem;

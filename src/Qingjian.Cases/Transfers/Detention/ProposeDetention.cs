@@ -124,7 +124,7 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
             .OrderBy(ground => ground.Causes is [])
             .ThenBy(ground => ground.AfterOrder && !caseFile.Defied());
 
-    private static async Task<Results<Ok<List<Choice>>, ProblemHttpResult>> Choices(
+    private static async Task<Outcome<List<Choice>>> Choices(
         string id,
         MattersDb db,
         TransferLaw law,
@@ -132,8 +132,6 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
         CancellationToken ct
     ) =>
         await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } caseFile
-            ? TypedResults.Ok(
-                Open(law, causes, caseFile).Select(g => new Choice(g.Code, g.Name, CaseText.Article(g.Source), g.Detention, g.Causes is not [])).ToList()
-            )
-            : Problems.NotFound();
+            ? Open(law, causes, caseFile).Select(g => new Choice(g.Code, g.Name, CaseText.Article(g.Source), g.Detention, g.Causes is not [])).ToList()
+            : Refusal.NotFound;
 }

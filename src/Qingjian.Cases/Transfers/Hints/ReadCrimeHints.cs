@@ -7,8 +7,8 @@ internal static class ReadCrimeHints
 {
     public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/crime-hints", Handle).Requires(Permission.ReadCases).WithSummary("案件涉嫌犯罪的提示");
 
-    private static async Task<Results<Ok<CaseHints>, ProblemHttpResult>> Handle(string id, MattersDb db, HintsOfCase hints, CancellationToken ct) =>
+    private static async Task<Outcome<CaseHints>> Handle(string id, MattersDb db, HintsOfCase hints, CancellationToken ct) =>
         await db.Set<Case>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } caseFile
-            ? TypedResults.Ok(await hints.Of(caseFile, ct))
-            : Problems.NotFound();
+            ? await hints.Of(caseFile, ct)
+            : Refusal.NotFound;
 }

@@ -17,27 +17,17 @@ internal static class ConcludeEvaluation
 
     internal sealed record Concluded(string Id);
 
-    public static async Task<Results<Ok<Concluded>, ProblemHttpResult>> Handle(
-        Request request,
-        InsightDb db,
-        Workflow<ConcludedEvaluation> workflow,
-        IDivisions divisions,
-        AreaOffices offices,
-        IServiceScopeFactory scopes,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Concluded>> Handle([Validated] Request request, InsightDb db, Workflow<ConcludedEvaluation> workflow, IDivisions divisions, AreaOffices offices, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (
             !new AskedExtent(request.Division, request.From, request.To, null, request.Period is { } period ? new(period) : null)
                 .Settle(db, divisions)
                 .Try(out var extent, out var why)
         )
-            return why.ToProblem();
+            return why;
         await using var reader = scopes.AsReaderOf(extent.Division);
         if (!(await reader.ServiceProvider.GetRequiredService<DrawUpSheet>().Of(extent, ct)).Try(out var sheet, out why))
-            return why.ToProblem();
+            return why;
         var evaluation = new ConcludedEvaluation
         {
             Id = NewId.Make(),
@@ -63,6 +53,6 @@ internal static class ConcludeEvaluation
         );
         var digest = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(sheet, StoredJson.Options)));
         await workflow.Commit(evaluation, workflow.BeginCreate(evaluation, "conclude", "作出评估结论", ct).AttachDigest(digest));
-        return TypedResults.Ok(new Concluded(evaluation.Id));
+        return new Concluded(evaluation.Id);
     }
 }

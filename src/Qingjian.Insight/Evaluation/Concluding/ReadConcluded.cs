@@ -38,25 +38,25 @@ internal static class ReadConcluded
         concluded.MapGet("/{id}/paper", Paper).Requires(Permission.ReadReports).WithSummary("下载评估结论的文书");
     }
 
-    private static async Task<Results<Ok<EvaluationSheet>, ProblemHttpResult>> Sheet(string id, InsightDb db, CancellationToken ct) =>
-        await Find(id, db, ct) is var (_, sheet) ? TypedResults.Ok(sheet) : Problems.NotFound();
+    private static async Task<Outcome<EvaluationSheet>> Sheet(string id, InsightDb db, CancellationToken ct) =>
+        await Find(id, db, ct) is var (_, sheet) ? sheet : Refusal.NotFound;
 
-    private static async Task<Results<Ok<List<ReadImprovements.Row>>, ProblemHttpResult>> Improvements(string id, InsightDb db, CancellationToken ct) =>
+    private static async Task<Outcome<List<ReadImprovements.Row>>> Improvements(string id, InsightDb db, CancellationToken ct) =>
         await db.Set<ConcludedEvaluation>().AnyAsync(one => one.Id == id, ct)
-            ? TypedResults.Ok(await ReadImprovements.Of(id, db, ct))
-            : Problems.NotFound();
+            ? await ReadImprovements.Of(id, db, ct)
+            : Refusal.NotFound;
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
+    private static async Task<Outcome<FileStreamHttpResult>> Export(
         string id,
         [AsParameters] SheetRequest request,
         InsightDb db,
         CancellationToken ct
-    ) => await Find(id, db, ct) is var (evaluation, sheet) ? await SheetLines.Export(sheet, TitleOf(evaluation), id, request, ct) : Problems.NotFound();
+    ) => await Find(id, db, ct) is var (evaluation, sheet) ? await SheetLines.Export(sheet, TitleOf(evaluation), id, request, ct) : Refusal.NotFound;
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Paper(string id, InsightDb db, AuditTrail auditTrail, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> Paper(string id, InsightDb db, AuditTrail auditTrail, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not var (evaluation, sheet))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var title = TitleOf(evaluation);
         await auditTrail.Record(new AuditRecord("evaluation.export", "evaluation", id, $"下载{title}"), ct);
         return TypedResults.File(

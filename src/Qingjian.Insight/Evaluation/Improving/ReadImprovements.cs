@@ -59,7 +59,7 @@ internal static class ReadImprovements
         return TypedResults.Ok(present.Where(person => able.ContainsKey(person.Id)).Select(person => new Owner(person.Id, person.Name, person.Organisation)));
     }
 
-    private static async Task<Results<Ok<TakenFigure>, ProblemHttpResult>> Figure(
+    private static async Task<Outcome<TakenFigure>> Figure(
         string id,
         InsightDb db,
         ImprovementFigures figures,
@@ -67,8 +67,8 @@ internal static class ReadImprovements
     ) =>
         await db.Set<Improvement>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, ct) switch
         {
-            null => Problems.NotFound(),
-            { Reached: { } reached } => TypedResults.Ok(reached),
-            var item => (await figures.Since(item, db.Today, ct)).ToAnswer(),
+            null => Refusal.NotFound,
+            { Reached: { } reached } => reached,
+            var item => (await figures.Since(item, db.Today, ct)),
         };
 }

@@ -13,7 +13,7 @@ internal static class OfferPairs
 
     public static void Map(RouteGroupBuilder command) => command.MapGet("/pairs", Handle).Requires(Permission.DispatchTasks).WithSummary("可派出的两人组合");
 
-    private static async Task<Results<Ok<List<Pair>>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<List<Pair>>> Handle(
         MattersDb db,
         FreeOfficers free,
         ISources sources,
@@ -28,7 +28,7 @@ internal static class OfferPairs
         var task = await db.Tasks.AsNoTracking().InDivision(db.Caller.Division).FirstOrDefaultAsync(t => t.Id == taskId, ct);
         var source = taskId is null && enterpriseId is not null ? await sources.Enterprise(enterpriseId, ct) : null;
         if ((task?.Division ?? source?.Division) is not { } division)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var recused = await db.Recused(task?.EnterpriseId ?? source?.Id, ct);
         var seals = await db.CaseSeals.Where(seal => seal.ObjectId == taskId).Select(seal => seal.Readers).ToListAsync(ct);
         var able = (await free.In([division], ct)).FindAll(each =>
@@ -62,6 +62,6 @@ internal static class OfferPairs
                     )
                 );
         }
-        return TypedResults.Ok(offers.OrderByDescending(each => each.Level).Select(each => each.Pair).ToList());
+        return offers.OrderByDescending(each => each.Level).Select(each => each.Pair).ToList();
     }
 }

@@ -29,22 +29,13 @@ internal static class ConveneSession
             ? Refusal.Of("session-sealed", "这项任务属于保密的专案，会商记录全局可见，不能在这里记录；请记入专案。")
             : null;
 
-    private static async Task<Results<Ok<Convened>, ProblemHttpResult>> Handle(
-        Request request,
-        MattersDb db,
-        ISources sources,
-        Attendees attendees,
-        Workflow<JointSession> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Convened>> Handle([Validated] Request request, MattersDb db, ISources sources, Attendees attendees, Workflow<JointSession> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (request.HeldAt > db.Now)
-            return Refusal.OfField("session-time", "heldAt", "会商时间不能晚于现在。").ToProblem();
+            return Refusal.OfField("session-time", "heldAt", "会商时间不能晚于现在。");
         var about = await Find(request, db, sources, ct);
         if (about is null && $"{request.TaskId}{request.EmergencyId}{request.EnterpriseId}".Length > 0)
-            return Refusal.Of("session-subject", "没有找到要会商的任务、事件或者企业，或不在您的管辖范围内。").ToProblem();
+            return Refusal.Of("session-subject", "没有找到要会商的任务、事件或者企业，或不在您的管辖范围内。");
         var id = NewId.Make();
         var session = new JointSession
         {
@@ -61,9 +52,9 @@ internal static class ConveneSession
             Chair = db.Caller.Name,
         };
         if ((await Sealed(db, session.AboutId, ct) ?? await attendees.Seat(session, request.People, request.Others, ct)) is { } why)
-            return why.ToProblem();
+            return why;
         await workflow.Commit(session, workflow.BeginCreate(session, "convene", "发起会商", ct));
-        return TypedResults.Ok(new Convened(id));
+        return new Convened(id);
     }
 
     private static async Task<Subject?> Find(Request request, MattersDb db, ISources sources, CancellationToken ct)

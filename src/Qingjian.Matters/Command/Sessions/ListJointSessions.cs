@@ -56,18 +56,16 @@ internal static class ListJointSessions
         sessions.MapGet("/{id}/progress", Follow).Requires(Permission.ReadDuty).WithSummary("会商议定事项的进展");
     }
 
-    private static async Task<Results<Ok<List<Progress>>, ProblemHttpResult>> Follow(string id, MattersDb db, CancellationToken ct)
+    private static async Task<Outcome<List<Progress>>> Follow(string id, MattersDb db, CancellationToken ct)
     {
         if (!await db.Set<JointSession>().AnyAsync(s => s.Id == id, ct))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var given = await db.Set<Resolution>().AsNoTracking().Where(r => r.SessionId == id).ToListAsync(ct);
         var ids = given.Select(r => r.TaskId).OfType<string>().ToList();
         var visits = await db
             .Tasks.Where(t => ids.Contains(t.Id))
             .Select(t => new { t.Id, t.State })
             .ToDictionaryAsync(t => t.Id, t => (TaskState?)t.State, ct);
-        return TypedResults.Ok(
-            given.ConvertAll(r => new Progress(r.Id, r.State, r.Owner, r.DueOn, r.Result, r.TaskId, r.TaskNumber, visits.GetValueOrDefault(r.TaskId ?? "")))
-        );
+        return given.ConvertAll(r => new Progress(r.Id, r.State, r.Owner, r.DueOn, r.Result, r.TaskId, r.TaskNumber, visits.GetValueOrDefault(r.TaskId ?? "")));
     }
 }

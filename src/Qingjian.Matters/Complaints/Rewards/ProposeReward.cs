@@ -13,7 +13,7 @@ internal static class ProposeReward
 
     public static void Map(RouteGroupBuilder complaints) => complaints.MapPost("/{id}/reward", Handle).Requires(Permission.TriageClues).WithSummary("提请举报奖励");
 
-    private static async Task<Results<Ok<Proposed>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Proposed>> Handle(
         string id,
         Request request,
         MattersDb db,
@@ -24,12 +24,12 @@ internal static class ProposeReward
     )
     {
         if (await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } complaint)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var clue = complaint.ClueId is { } of ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == of, ct) : null;
         if (!complaint.Named)
-            return Refusal.Of("reward-unnamed", "有奖举报须实名：举报人没有留下姓名或者电话。").ToProblem();
+            return Refusal.Of("reward-unnamed", "有奖举报须实名：举报人没有留下姓名或者电话。");
         if (clue?.State is not (ClueState.Confirmed or ClueState.Filed or ClueState.Punished))
-            return Refusal.Of("reward-unproved", "还没有查实，查实后再提出奖励。").ToProblem();
+            return Refusal.Of("reward-unproved", "还没有查实，查实后再提出奖励。");
         var same = db
             .Clues.Where(each =>
                 each.Id == clue.Id
@@ -39,18 +39,18 @@ internal static class ProposeReward
             .Select(each => each.Id);
         var rivals = db.Set<Complaint>().Where(each => same.Contains(each.ClueId));
         if (await db.Set<Reward>().AnyAsync(each => each.State != RewardState.Refused && rivals.Any(one => one.Id == each.ComplaintId), ct))
-            return Refusal.Of("reward-once", "这件违法行为已经提出过奖励，同一行为只奖励一次。").ToProblem();
+            return Refusal.Of("reward-once", "这件违法行为已经提出过奖励，同一行为只奖励一次。");
         if (await rivals.AnyAsync(each => each.ReceivedAt < complaint.ReceivedAt && each.Named, ct))
-            return Refusal.Of("reward-first", "奖励最先举报的人：同一件事还有更早的实名举报。").ToProblem();
+            return Refusal.Of("reward-first", "奖励最先举报的人：同一件事还有更早的实名举报。");
         var decision = clue.CaseId is { } file ? await decisions.Find(file, ct) : null;
         if (clue.CaseId is not null && decision is null)
-            return Refusal.Of("reward-undecided", "案件还没有作出处罚决定。奖励按罚款计算，等决定以后再提出。").ToProblem();
+            return Refusal.Of("reward-undecided", "案件还没有作出处罚决定。奖励按罚款计算，等决定以后再提出。");
         var fine = decision?.Fine;
         var table = law.On(BeijingTime.DayOf(complaint.ReceivedAt));
         if (!LawPlaces.HoldsIn(complaint.Division)(table.Path))
-            return Refusal.Of("reward-no-table", "举报当天本地没有施行中的奖励标准。请先到“系统管理 › 法规和规则 › 本地规则”导入举报奖励标准。").ToProblem();
+            return Refusal.Of("reward-no-table", "举报当天本地没有施行中的奖励标准。请先到“系统管理 › 法规和规则 › 本地规则”导入举报奖励标准。");
         if (table.Body.Grades.All(each => each.Grade != request.Grade))
-            return Refusal.OfField("reward-no-grade", "grade", $"“{table.Title}”没有这个等级，请另选。").ToProblem();
+            return Refusal.OfField("reward-no-grade", "grade", $"“{table.Title}”没有这个等级，请另选。");
         var (amount, working) = table.Body.Of(request.Grade, fine);
         var reward = new Reward
         {
@@ -67,6 +67,6 @@ internal static class ProposeReward
             ProposedAt = db.Now,
         };
         await workflow.Commit(reward, workflow.BeginCreate(reward, "propose", $"提出奖励{amount}元", ct));
-        return TypedResults.Ok(new Proposed(reward.Id, amount, working));
+        return new Proposed(reward.Id, amount, working);
     }
 }

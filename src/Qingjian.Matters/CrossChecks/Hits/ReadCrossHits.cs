@@ -88,24 +88,16 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
             .Select(hit => new SourceDoubt(hit.Title, hit.Sentence, CrossHit.Pages + hit.Id))
             .ToListAsync(ct);
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(
-        string id,
-        MattersDb db,
-        HitRows rows,
-        AuditTrail auditTrail,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<FileContentHttpResult>> Download([ById<MattersDb>] CrossHit hit, HitRows rows, AuditTrail auditTrail, CancellationToken ct)
     {
-        if (await db.Set<CrossHit>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } hit)
-            return Problems.NotFound();
-        await auditTrail.Record(new AuditRecord("cross-hit.export", "cross-hit", id, $"导出{hit.Party}的比对表"), ct);
+        await auditTrail.Record(new AuditRecord("cross-hit.export", "cross-hit", hit.Id, $"导出{hit.Party}的比对表"), ct);
         return TypedResults.File(HitRows.AsSheet(hit, await rows.Of(hit, int.MaxValue, ct)), XlsxBook.MediaType, $"比对表-{hit.CheckCode}.xlsx");
     }
 
-    private async Task<Results<Ok<Detail>, ProblemHttpResult>> Show(string id, CancellationToken ct)
+    private async Task<Outcome<Detail>> Show(string id, CancellationToken ct)
     {
         if (await db.Set<CrossHit>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } hit)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var (check, read) = ((await law.InForce(db, ct)).Find(each => each.Check.Id == hit.CheckCode)?.Check, await rows.Of(hit, MaxShown, ct));
         var batches = (await Coverage.Read(db, ct)).In(DivisionScope.Prefix(hit.Division)).Batches;
         var searched =
@@ -115,8 +107,7 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
             let left = own.DistinctBy(batch => batch.ImportId).Sum(batch => batch.LeftOut)
             select $"{table.Name}：{string.Join('、', own.Select(batch => divisions.NameOf(batch.Area)).Distinct())}，{own.Min(batch => batch.From):O}至{own.Max(batch => batch.Until):O}"
                 + (left > 0 ? $"，有{left}行没有导入" : "");
-        return TypedResults.Ok(
-            new Detail(
+        return new Detail(
                 read.Sheets,
                 hit.Proof.Rows.Count,
                 read.Gone,
@@ -131,8 +122,7 @@ internal sealed class ReadCrossHits(MattersDb db, CrossLaw law, HitRows rows, IS
                 read.Place?.Longitude,
                 read.Place?.Latitude,
                 read.Place is { } place ? await Around(place, ct) : []
-            )
-        );
+            );
     }
 
     // The day of the act chooses the law.

@@ -39,7 +39,7 @@ internal static class ChangeChecks
                 .ToList()
         );
 
-    private static async Task<Results<Ok<Tried>, ProblemHttpResult>> Try(
+    private static async Task<Outcome<Tried>> Try(
         Request request,
         MattersDb db,
         CrossLaw law,
@@ -49,34 +49,26 @@ internal static class ChangeChecks
     {
         var coverage = await Coverage.Read(db, ct);
         if (!(await Meant(request, db, law, ct)).Try(out var check, out var why))
-            return why.ToProblem();
+            return why;
         if (!coverage.In(db.Caller.Division).HasTables(check))
-            return Refusal.Of("cross-no-table", "这项比对要用的表还没有导入，请先导入。").ToProblem();
+            return Refusal.Of("cross-no-table", "这项比对要用的表还没有导入，请先导入。");
         if (!(await Run(check, coverage, scopes, ct)).Try(out var found, out why))
-            return why.ToProblem();
+            return why;
         var own = found.Hits.FindAll(hit => hit.Party.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal));
-        return TypedResults.Ok(
-            new Tried(own.Count, found.Unjudged, [.. own.Take(MaxShown).Select(hit => new Sample(hit.Party.Name, hit.Period, hit.Sentence))])
-        );
+        return new Tried(own.Count, found.Unjudged, [.. own.Take(MaxShown).Select(hit => new Sample(hit.Party.Name, hit.Period, hit.Sentence))]);
     }
 
-    private static async Task<Results<Ok<Saved>, ProblemHttpResult>> Save(
-        Request request,
-        MattersDb db,
-        CrossLaw law,
-        IServiceScopeFactory scopes,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("cross-hits")]
+    private static async Task<Outcome<Saved>> Save(Request request, MattersDb db, CrossLaw law, IServiceScopeFactory scopes, CancellationToken ct)
     {
         var coverage = await Coverage.Read(db, ct);
         if (coverage.Batches.Any(batch => !batch.Area.StartsWith(db.Caller.Division, StringComparison.Ordinal)))
-            return Refusal.OfCaller("cross-shared", "比对规则各区县共用，请市局执法机构的负责人修改。").ToProblem();
+            return Refusal.OfCaller("cross-shared", "比对规则各区县共用，请市局执法机构的负责人修改。");
         if (
             !(await Meant(request, db, law, ct)).Try(out var check, out var why)
             || (request.Own is not null && !request.Paused && !(await Run(check, coverage, scopes, ct)).Try(out _, out why))
         )
-            return why.ToProblem();
+            return why;
         if (await db.FindAsync<CrossSetting>([check.Id], ct) is not { } setting)
             db.Add(setting = new() { Id = check.Id });
         var usual = law.On(db.Today).FirstOrDefault(file => file.Body.Id == check.Id)?.Body.Tolerances;
@@ -92,8 +84,7 @@ internal static class ChangeChecks
             new AuditRecord("cross-check.change", "cross-check", check.Id, title).AddEvidence("config", new { rule = HitWords.RuleOf(check), request.Paused }),
             ct
         );
-        live.Raise("cross-hits");
-        return TypedResults.Ok(new Saved(check.Id));
+        return new Saved(check.Id);
     }
 
     private static async Task<Outcome<FindHits.Found>> Run(CrossCheck check, Coverage coverage, IServiceScopeFactory scopes, CancellationToken ct)

@@ -32,12 +32,12 @@ internal static class LoadCalendarYear
         calendar.MapPost("/preview", Preview).Requires(Permission.ManageSettings).WithSummary("载入之前看日历文件读成了什么");
     }
 
-    private static Results<Ok<Understood>, ProblemHttpResult> Preview(Table table) =>
+    private static Outcome<Understood> Preview(Table table) =>
         CalendarTable.Read(table.File).Try(out var days, out var why) && CalendarText.Write(days, false, "").Try(out var written, out why)
-            ? TypedResults.Ok(new Understood(written.Year, [.. CalendarText.Special(days).Select(day => new SpecialDay(day.Date, day.Workday, day.Name))]))
-            : why.ToProblem();
+            ? new Understood(written.Year, [.. CalendarText.Special(days).Select(day => new SpecialDay(day.Date, day.Workday, day.Name))])
+            : why;
 
-    private static async Task<Results<Ok<Loaded>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Loaded>> Handle(
         Request request,
         MattersDb db,
         ILawInForce law,
@@ -55,13 +55,12 @@ internal static class LoadCalendarYear
                     request.Provisional
                         ? "请写明暂定日历怎样得出，例如：按周末和固定日期的节日推算。"
                         : "请写明放假安排的通知，例如：国务院办公厅关于2027年部分节假日安排的通知。"
-                )
-                .ToProblem();
+                );
         if (
             !CalendarTable.Read(request.File ?? Encoding.UTF8.GetBytes(request.Text ?? "")).Try(out var days, out var why)
             || !CalendarText.Write(days, request.Provisional, request.Document.Trim()).Try(out var written, out why)
         )
-            return why.ToProblem();
+            return why;
 
         var (year, text) = written;
         var file = new LawFile(CalendarText.PathOf(year), Encoding.UTF8.GetBytes(text));
@@ -70,10 +69,9 @@ internal static class LoadCalendarYear
         {
             if (request.Provisional && law.Book.Calendar.Years.FirstOrDefault(each => each.Year == year) is { Provisional: false })
                 return Refusal
-                    .OfField("calendar-published", "provisional", $"{year}年已经载入正式的工作日历，不能用暂定日历替换；安排有变动的，请按新的通知载入。")
-                    .ToProblem();
+                    .OfField("calendar-published", "provisional", $"{year}年已经载入正式的工作日历，不能用暂定日历替换；安排有变动的，请按新的通知载入。");
             if (!law.With(file).Try(out var book, out why))
-                return why.ToProblem();
+                return why;
 
             var sha256 = Convert.ToHexStringLower(SHA256.HashData(file.Bytes.Span));
             var because = $"{year}年{(request.Provisional ? "暂定" : "")}工作日历载入";
@@ -123,7 +121,7 @@ internal static class LoadCalendarYear
             news.Notify(LoadedYears.Topic);
             foreach (var topic in new[] { "rules", "calendar", "cases", "clues", "inbox" })
                 live.Raise(topic);
-            return TypedResults.Ok(new Loaded(year, request.Provisional, moved));
+            return new Loaded(year, request.Provisional, moved);
         }
         finally
         {

@@ -27,18 +27,16 @@ internal static class ReadCalendar
         return TypedResults.Ok(law.Book.Calendar.Years.Select(year => View(year, law, loadings)).ToList());
     }
 
-    private static async Task<Results<Ok<YearFile>, ProblemHttpResult>> Year(int year, ILawInForce law, MattersDb db, CancellationToken ct)
+    private static async Task<Outcome<YearFile>> Year(int year, ILawInForce law, MattersDb db, CancellationToken ct)
     {
         var calendar = law.Book.Calendar;
         if (calendar.Years.FirstOrDefault(each => each.Year == year) is not { } found)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var view = View(found, law, await Loadings(db, year, ct));
-        return TypedResults.Ok(
-            new YearFile(
+        return new YearFile(
                 view,
                 [.. Days(year).Select(day => (Day: day, On: calendar.On(day)!.Value)).Select(each => new DayView(each.Day, each.On.IsWorkday, each.On.Name))]
-            )
-        );
+            );
     }
 
     private static YearView View(Judgement.Deadlines.CalendarYear year, ILawInForce law, ILookup<int, CalendarYearRow> loadings) =>

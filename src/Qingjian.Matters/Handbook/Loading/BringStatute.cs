@@ -15,20 +15,20 @@ internal sealed class BringStatute(MattersDb db, Workflow<StatuteText> workflow,
     /// <param name="Faults">What has to be mended before it can be confirmed.</param>
     internal sealed record Brought(string Id, string Title, int Articles, IReadOnlyList<string> Faults);
 
-    public async Task<Results<Ok<Brought>, ProblemHttpResult>> OfFile(IFormFile file, CancellationToken ct)
+    public async Task<Outcome<Brought>> OfFile(IFormFile file, CancellationToken ct)
     {
         if (await area.NotForStatutes(ct) is { } beyond)
-            return beyond.ToProblem();
+            return beyond;
         if (file.Length > StatuteFile.Largest)
-            return StatuteFile.TooLarge.ToProblem();
+            return StatuteFile.TooLarge;
         var bytes = new byte[file.Length];
         await using (var content = file.OpenReadStream())
             await content.ReadExactlyAsync(bytes, ct);
         if (!StatuteFile.Read(bytes).Try(out var read, out var why))
-            return why.ToProblem();
+            return why;
         using var original = new MemoryStream(bytes);
         if (!(await files.Keep(original, file.FileName, db.Caller.DivisionCode, null, ct)).Try(out var kept, out why))
-            return why.ToProblem();
+            return why;
         var head = StatuteHead.Of(read, kept.Name);
         var name = statutes.NameOf(head.Title);
         var whole = read.Articles[0].Number == 1;
@@ -54,20 +54,20 @@ internal sealed class BringStatute(MattersDb db, Workflow<StatuteText> workflow,
         ];
         text.Enter(read.Articles, db.Caller, db.Now).Remarks = [.. remarks.OfType<string>(), .. read.Remarks];
         await workflow.Commit(text, workflow.BeginCreate(text, "upload", $"导入{kept.Name}，共{text.ArticleCount}条", ct).AttachDigest(kept.Sha256));
-        return TypedResults.Ok(new Brought(text.Id, text.Title, text.ArticleCount, text.Faults()));
+        return new Brought(text.Id, text.Title, text.ArticleCount, text.Faults());
     }
 
-    public async Task<Results<Ok<Brought>, ProblemHttpResult>> OfPaste(Pasted request, CancellationToken ct)
+    public async Task<Outcome<Brought>> OfPaste(Pasted request, CancellationToken ct)
     {
         if ((await area.NotForStatutes(ct) ?? FormFields.Validate(request, db.Today) ?? DescribeStatute.Unfit(request.FirstDay, null)) is { } why)
-            return why.ToProblem();
+            return why;
         if (statutes.NameOf(request.Law) is not { Length: > 0 } name)
-            return Refusal.OfField("statute-name", "law", "请填写法规名称。").ToProblem();
+            return Refusal.OfField("statute-name", "law", "请填写法规名称。");
         var read = ArticleSplitter.Split(request.Text.ReplaceLineEndings("\n").Split('\n'));
         if (read.Articles.Count == 0)
-            return Refusal.OfField("statute-no-articles", "text", NonePasted).ToProblem();
+            return Refusal.OfField("statute-no-articles", "text", NonePasted);
         if ((request.FirstDay ?? statutes.Versions(name).LastOrDefault()?.InForceFrom) is not { } day)
-            return Refusal.OfField("statute-days", "firstDay", $"《{name}》还没有任何版本，请填写这些条文的施行日期。").ToProblem();
+            return Refusal.OfField("statute-days", "firstDay", $"《{name}》还没有任何版本，请填写这些条文的施行日期。");
         var text = new StatuteText
         {
             Id = NewId.Make(),
@@ -78,7 +78,7 @@ internal sealed class BringStatute(MattersDb db, Workflow<StatuteText> workflow,
             Remarks = read.Remarks,
         }.Enter(read.Articles, db.Caller, db.Now);
         await workflow.Commit(text, workflow.BeginCreate(text, "paste", $"录入{StatuteText.Some([.. read.Articles.Select(each => each.Label)])}", ct));
-        return TypedResults.Ok(new Brought(text.Id, text.Title, text.ArticleCount, text.Faults()));
+        return new Brought(text.Id, text.Title, text.ArticleCount, text.Faults());
     }
 
     // The versions at hand, then the wording that the catalogue means. A basis under a regulation may end while the regulation stays.

@@ -76,17 +76,15 @@ internal static class ShowStatuteTexts
             text.Version
         );
 
-    public static async Task<Results<Ok<Preview>, ProblemHttpResult>> Read(string id, MattersDb db, Statutes statutes, Rulebook book, CancellationToken ct)
+    public static async Task<Outcome<Preview>> Read(string id, MattersDb db, Statutes statutes, Rulebook book, CancellationToken ct)
     {
         var texts = db.Set<StatuteText>().AsNoTracking();
         if (await texts.FirstOrDefaultAsync(each => each.Id == id, ct) is not { } text)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (text.State != StatuteTextState.Drafted)
         {
             var waiting = texts.Where(each => each.CorrectsId == id && each.State == StatuteTextState.Drafted).OrderBy(each => each.Id);
-            return TypedResults.Ok(
-                new Preview(text.Articles, [], text.Remarks, null, [], 0, [], await waiting.Select(each => each.Id).FirstOrDefaultAsync(ct))
-            );
+            return new Preview(text.Articles, [], text.Remarks, null, [], 0, [], await waiting.Select(each => each.Id).FirstOrDefaultAsync(ct));
         }
         var versions = statutes.Versions(text.Name).ToList();
         var old = versions.FindLast(each => each.InForceFrom <= text.FirstDay) ?? versions.LastOrDefault();
@@ -102,8 +100,7 @@ internal static class ShowStatuteTexts
         var check = text is { FirstDay: { } day, Articles.Count: > 0 }
             ? CatalogueCheck.Of(new(statutes.All.Append(text.AsStatute(day))), causes, db.Today, text.Name)
             : null;
-        return TypedResults.Ok(
-            new Preview(
+        return new Preview(
                 text.Articles,
                 text.Faults(),
                 [.. Consequences(text, versions, check), .. text.Remarks],
@@ -112,8 +109,7 @@ internal static class ShowStatuteTexts
                 now.Count(each => !was.Contains(each.Key)),
                 check?.Differences ?? [],
                 null
-            )
-        );
+            );
     }
 
     // A wrong name or day does no visible harm: the text is just never quoted.

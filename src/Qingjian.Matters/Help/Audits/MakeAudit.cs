@@ -19,15 +19,15 @@ internal static class MakeAudit
         audits.MapPost("/own", Handle).Requires(Permission.AnswerOrders).WithSummary("企业提交自查");
     }
 
-    private static async Task<Results<Ok<IReadOnlyList<FormDefinition>>, ProblemHttpResult>> Forms(
+    private static async Task<Outcome<IReadOnlyList<FormDefinition>>> Forms(
         MattersDb db,
         ISources sources,
         Rulebook book,
         CancellationToken ct,
         string? enterpriseId = null
-    ) => await Firm(db, sources, enterpriseId, ct) is { } firm ? TypedResults.Ok(book.SelfChecksFor(firm.Industry, db.Today)) : NoFirm().ToProblem();
+    ) => await Firm(db, sources, enterpriseId, ct) is { } firm ? book.SelfChecksFor(firm.Industry, db.Today) : NoFirm();
 
-    private static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Made>> Handle(
         Request request,
         MattersDb db,
         Workflow<SelfAudit> workflow,
@@ -37,21 +37,21 @@ internal static class MakeAudit
     )
     {
         if (await Firm(db, sources, request.EnterpriseId, ct) is not { } firm)
-            return NoFirm().ToProblem();
+            return NoFirm();
         var today = db.Today;
         if (book.SelfChecksFor(firm.Industry, today).FirstOrDefault(each => each.Id == request.FormId) is not { } form)
-            return Refusal.OfField("audit-form", "formId", "请从列表中选择自查表。").ToProblem();
+            return Refusal.OfField("audit-form", "formId", "请从列表中选择自查表。");
         var answers = request.Answers.DistinctBy(answer => answer.ItemId).ToList();
         // Photos belong to officers' evidence: here they may be left out.
         var pictured = form.Items.Select(item => item.Id).ToHashSet();
         if (form.Faults(answers, pictured).ToLookup(fault => fault.ItemId, fault => fault.Message) is { Count: > 0 } faults)
-            return new Refusal("audit-answers", faults.First().First(), faults.ToDictionary(fault => fault.Key, fault => fault.ToArray())).ToProblem();
+            return new Refusal("audit-answers", faults.First().First(), faults.ToDictionary(fault => fault.Key, fault => fault.ToArray()));
         var problems = form.Asked(answers)
             .Where(each => each.Answer is { Answer: "no" })
             .Select(each => new FoundProblem(each.Question.Id, each.Question.Question, each.Answer!.Note.Trim()))
             .ToList();
         if (problems.Count > 0 && (request.MendBy is not { } until || until < today))
-            return Refusal.OfField("audit-mend-by", "mendBy", $"自查发现{problems.Count}个问题，请填写今天或者以后的整改期限。").ToProblem();
+            return Refusal.OfField("audit-mend-by", "mendBy", $"自查发现{problems.Count}个问题，请填写今天或者以后的整改期限。");
         var audit = new SelfAudit
         {
             Id = NewId.Make(),
@@ -68,7 +68,7 @@ internal static class MakeAudit
             State = problems.Count > 0 ? AuditState.Open : AuditState.Clean,
         };
         await workflow.Commit(audit, workflow.BeginCreate(audit, "make", problems.Count > 0 ? $"提交自查，发现{problems.Count}个问题" : "提交自查，没有发现问题", ct));
-        return TypedResults.Ok(new Made(audit.Id, audit.State, problems.Count));
+        return new Made(audit.Id, audit.State, problems.Count);
     }
 
     private static async Task<SourceEnterprise?> Firm(MattersDb db, ISources sources, string? named, CancellationToken ct) =>

@@ -28,20 +28,11 @@ internal static class PublishLesson
         lessons.MapGet("/{id}/files/{fileId}", Open).Requires(Permission.ReadOrders).WithSummary("下载企业培训的材料");
     }
 
-    private static async Task<Results<Ok<Published>, ProblemHttpResult>> Handle(
-        Request request,
-        MattersDb db,
-        Workflow<Lesson> workflow,
-        ISources sources,
-        FileStore files,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Published>> Handle([Validated] Request request, MattersDb db, Workflow<Lesson> workflow, ISources sources, FileStore files, CancellationToken ct)
     {
-        if (FormFields.Validate(request, db.Today) is { } fault)
-            return fault.ToProblem();
         var attached = request.FileIds.Distinct().ToList();
         if ((await files.Find(attached, ct)).Count != attached.Count)
-            return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再发布。").ToProblem();
+            return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再发布。");
         var bearing = request.Label is { } label ? await db.Segments.Where(m => m.Name == label).Select(m => m.EnterpriseId).ToHashSetAsync(ct) : null;
         var firms = (await sources.AllEnterprises(ct))
             .Where(firm => firm.State == EnterpriseState.Operating && bearing?.Contains(firm.Id) != false)
@@ -55,8 +46,7 @@ internal static class PublishLesson
                     firms.Count == 0
                         ? "管辖范围内没有符合条件的在产企业，请改选行业或者标签。"
                         : $"符合条件的在产企业有{firms.Count}家，一次最多{Max}家，请按行业或者标签分批发布。"
-                )
-                .ToProblem();
+                );
         var lessons = firms.ConvertAll(firm => new Lesson
         {
             Id = NewId.Make(),
@@ -82,11 +72,11 @@ internal static class PublishLesson
                 }
             );
         await workflow.Commit(lessons[0], work);
-        return TypedResults.Ok(new Published(lessons.Count));
+        return new Published(lessons.Count);
     }
 
     // The files lie with the bureau; whoever sees the lesson sees them through it.
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Open(
+    private static async Task<Outcome<FileStreamHttpResult>> Open(
         string id,
         string fileId,
         MattersDb db,
@@ -96,8 +86,8 @@ internal static class PublishLesson
     )
     {
         if (await db.Set<Lesson>().AsNoTracking().FirstOrDefaultAsync(lesson => lesson.Id == id, ct) is not { } lesson || !lesson.FileIds.Contains(fileId))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         caller.Current = Caller.System;
-        return await files.Find([fileId], ct) is [var file] ? TypedResults.File(files.Open(file), file.Type, file.Name) : Problems.NotFound();
+        return await files.Find([fileId], ct) is [var file] ? TypedResults.File(files.Open(file), file.Type, file.Name) : Refusal.NotFound;
     }
 }

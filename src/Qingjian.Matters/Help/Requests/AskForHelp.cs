@@ -20,19 +20,10 @@ internal static class AskForHelp
 
     public static void SetDue(HelpRequest help, Rulebook book) => help.DueAt = book.Calendar.DueAfter(help.AskedAt, AnswerDays);
 
-    private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
-        Request request,
-        MattersDb db,
-        Workflow<HelpRequest> workflow,
-        ISources sources,
-        Rulebook book,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Begun>> Handle([Validated] Request request, MattersDb db, Workflow<HelpRequest> workflow, ISources sources, Rulebook book, CancellationToken ct)
     {
-        if (FormFields.Validate(request, db.Today) is { } fault)
-            return fault.ToProblem();
         if (db.Caller.SpeaksFor(request.EnterpriseId) is not { } id || await sources.Enterprise(id, ct) is not { } firm)
-            return Refusal.OfField("help-enterprise", "enterpriseId", "请先在页面上方选定一家企业，再提出咨询。").ToProblem();
+            return Refusal.OfField("help-enterprise", "enterpriseId", "请先在页面上方选定一家企业，再提出咨询。");
         var help = new HelpRequest
         {
             Id = NewId.Make(),
@@ -47,6 +38,6 @@ internal static class AskForHelp
         };
         SetDue(help, book);
         await workflow.Commit(help, workflow.BeginCreate(help, "ask", request.WantedOn is null ? "提出咨询" : "预约帮扶", ct));
-        return TypedResults.Ok(new Begun(help.Id, help.DueAt));
+        return new Begun(help.Id, help.DueAt);
     }
 }

@@ -93,15 +93,13 @@ internal static class AlertedTasks
                 return null;
             });
 
-    private static async Task<Results<Ok<Found>, ProblemHttpResult>> Read(string id, MattersDb db, CancellationToken ct)
+    private static async Task<Outcome<Found>> Read([ById<MattersDb>] AlertMode alert, MattersDb db, CancellationToken ct)
     {
-        if (await db.Set<AlertMode>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } alert)
-            return Problems.NotFound();
         if (alert.State != AlertState.On)
-            return TypedResults.Ok(new Found(0, []));
+            return new Found(0, []);
         var tasks = Among(db.Tasks.AsNoTracking(), db, new(alert.Title, alert.Division, alert.Element, alert.Label));
         var first = await tasks.OrderBy(task => task.StepDue == null).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(Max).ToListAsync(ct);
         var rows = first.ConvertAll(t => new Row(t.Id, t.Number, t.Target, t.State, t.Priority, t.Priority.Raised(t.Alert), t.StepDue));
-        return TypedResults.Ok(new Found(await tasks.CountAsync(ct), rows));
+        return new Found(await tasks.CountAsync(ct), rows);
     }
 }

@@ -27,13 +27,11 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Workflow<Al
 
     public static void Map(RouteGroupBuilder alerts) => alerts.MapPost("/", Handle).Requires(Permission.TriageClues).WithSummary("进入战时");
 
-    private static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(Request request, MattersDb db, BeginAlert begin, CancellationToken ct)
+    private static async Task<Outcome<Begun>> Handle([Validated] Request request, MattersDb db, BeginAlert begin, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var label = UserInput.Text(request.Label) is { Length: > 0 } typed ? typed : null;
         if (label is not null && !await db.Segments.AnyAsync(each => each.Name == label, ct))
-            return Refusal.OfField("alert-label", "label", "没有企业带这个标签，请核对名称。").ToProblem();
+            return Refusal.OfField("alert-label", "label", "没有企业带这个标签，请核对名称。");
         var alert = new AlertMode
         {
             Id = NewId.Make(),
@@ -44,7 +42,7 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Workflow<Al
             BegunBy = db.Caller.Name,
             BegunAt = db.Now,
         };
-        return TypedResults.Ok(new Begun(alert.Id, await begin.Enter(alert, ct)));
+        return new Begun(alert.Id, await begin.Enter(alert, ct));
     }
 
     /// <returns>How many open tasks it shortened.</returns>

@@ -18,7 +18,7 @@ internal sealed class LookAtReporter(MattersDb db) : EntityAction<Clue, ReasonRe
         clues.MapGet("/{id}/originals/{fileId}", Original).Requires(Permission.TriageClues).WithSummary("下载线索附件的原件，留下记录");
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Original(
+    private static async Task<Outcome<FileStreamHttpResult>> Original(
         string id,
         string fileId,
         MattersDb db,
@@ -27,11 +27,11 @@ internal sealed class LookAtReporter(MattersDb db) : EntityAction<Clue, ReasonRe
     ) =>
         await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } clue && clue.FileIds.Contains(fileId)
             ? await originals.Answer("clue", id, clue.Number, fileId, ct)
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
-    private static async Task<Results<Ok<Opened>, ProblemHttpResult>> Handle(string id, ReasonRequest request, Workflow<Clue> workflow, CancellationToken ct) =>
+    private static async Task<Outcome<Opened>> Handle(string id, ReasonRequest request, Workflow<Clue> workflow, CancellationToken ct) =>
         (await workflow.RunForUser<LookAtReporter, ReasonRequest>(id, request, ct)).Try(out var done, out var problem)
-            ? TypedResults.Ok(done.Work.Created.OfType<Opened>().Single())
+            ? done.Work.Created.OfType<Opened>().Single()
             : problem;
 
     private Rule<(string? ClueId, CancellationToken Stop)>[] Rules =>

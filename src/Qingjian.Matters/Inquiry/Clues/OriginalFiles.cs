@@ -8,13 +8,13 @@ internal sealed class OriginalFiles(MattersDb db, FileStore files, AuditTrail au
     private static readonly TimeSpan Open = TimeSpan.FromHours(1);
 
     /// <summary>The caller has found the complaint or clue, and that it holds the file.</summary>
-    public async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Answer(string type, string id, string number, string fileId, CancellationToken ct)
+    public async Task<Outcome<FileStreamHttpResult>> Answer(string type, string id, string number, string fileId, CancellationToken ct)
     {
         var (me, since, look) = (db.Caller.PersonId, db.Now - Open, $"{type}.reveal");
         if (await files.FindNamed([fileId], ct) is not [var file])
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!await db.Steps.AnyAsync(step => step.ObjectId == id && step.Kind == look && step.PersonId == me && step.At >= since, ct))
-            return Refusal.Of("informant-unasked", "原件带有拍摄位置。请先点“查看举报人”写明用途，再下载。").ToProblem();
+            return Refusal.Of("informant-unasked", "原件带有拍摄位置。请先点“查看举报人”写明用途，再下载。");
         await auditTrail.Record(new AuditRecord($"{type}.original", type, id, $"{number} 下载{file.Name}的原件"), ct);
         return TypedResults.File(files.Open(file), FileKinds.Unknown, file.Name);
     }

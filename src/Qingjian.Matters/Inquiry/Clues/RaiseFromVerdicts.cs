@@ -17,7 +17,7 @@ internal static class RaiseFromVerdicts
     public static void Map(RouteGroupBuilder clues) =>
         clues.MapPost("/from-verdicts", Handle).Requires(Permission.CheckOrders).WithSummary("把没有督办单的超标判定转为线索");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Answer>> Handle(
         Request request,
         MattersDb db,
         ISources sources,
@@ -28,7 +28,7 @@ internal static class RaiseFromVerdicts
     )
     {
         if (request.VerdictIds.Count is 0 or > Max)
-            return Refusal.OfField("verdicts-many", "verdictIds", $"请选择1至{Max}项判定。").ToProblem();
+            return Refusal.OfField("verdicts-many", "verdictIds", $"请选择1至{Max}项判定。");
         var cards = await exceedances.Of(request.VerdictIds, ct);
         var outlets = cards.Select(card => card.OutletId).Distinct().ToList();
         var taken = (
@@ -42,7 +42,7 @@ internal static class RaiseFromVerdicts
             .ToHashSet();
         var free = cards.Where(card => card is { Exceeded: true, Stands: true, OrderNumber: null } && !taken.Contains(card.Id)).ToList();
         if (free.Count == 0)
-            return Refusal.Of("no-exceedance", "所选的判定不是仍然成立的超标，或者已经有督办单、线索。有督办单的，请在督办单上核实。").ToProblem();
+            return Refusal.Of("no-exceedance", "所选的判定不是仍然成立的超标，或者已经有督办单、线索。有督办单的，请在督办单上核实。");
         var raised = new List<RaisedClue>();
         foreach (var same in free.GroupBy(card => (card.OutletId, card.Factor)))
         {
@@ -61,6 +61,6 @@ internal static class RaiseFromVerdicts
             var clue = await entry.Enter(await imported.With(what, ct), ct);
             raised.Add(new(clue.Id, clue.Number, clue.Target));
         }
-        return TypedResults.Ok(new Answer(raised, request.VerdictIds.Distinct().Count() - free.Count));
+        return new Answer(raised, request.VerdictIds.Distinct().Count() - free.Count);
     }
 }

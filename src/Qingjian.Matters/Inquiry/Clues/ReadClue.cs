@@ -103,23 +103,11 @@ internal static class ReadClue
         clues.MapGet("/{id}/filing-clock", WhyDue).Requires(Permission.ReadOwnReports).WithSummary("线索的立案期限是怎样算出的");
     }
 
-    private static async Task<Results<Ok<ClueFile>, ProblemHttpResult>> Handle(
-        string id,
-        MattersDb db,
-        InquiryLaw law,
-        FilingClock clock,
-        IDivisions divisions,
-        IPatrols patrols,
-        FileStore files,
-        Workflow<Clue> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<ClueFile>> Handle([ById<MattersDb>] Clue clue, MattersDb db, InquiryLaw law, FilingClock clock, IDivisions divisions, IPatrols patrols, FileStore files, Workflow<Clue> workflow, CancellationToken ct)
     {
-        if (await db.Clues.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, ct) is not { } clue)
-            return Problems.NotFound();
         var thread = await db
             .Clues.AsNoTracking()
-            .Where(c => c.ThreadId == clue.ThreadId && c.Id != id)
+            .Where(c => c.ThreadId == clue.ThreadId && c.Id != clue.Id)
             .OrderBy(c => c.RegisteredAt)
             .Select(c => new Sibling(c.Id, c.Number, c.State, c.RegisteredAt, c.Content, c.TaskId))
             .ToListAsync(ct);
@@ -204,7 +192,7 @@ internal static class ReadClue
             records,
             steps,
             [.. next.Where(each => each.Blocked is null).Select(each => each.Act == "extendFiling" ? "extend" : each.Act)],
-            await db.Papers(id, ct),
+            await db.Papers(clue.Id, ct),
             next,
             clue.PatrolId is { } round ? await patrols.Find(round, ct) : null,
             clue.Priority,
@@ -214,14 +202,14 @@ internal static class ReadClue
             clue.Origin
         )
         {
-            Sealed = await db.HasSealed(id, ct),
+            Sealed = await db.HasSealed(clue.Id, ct),
             Transfer = db.Caller.OnlyReports ? null : ClueTransfer.Of(clue),
             OuterDueAt = clue.OuterDueAt,
             OuterChannel = clue.OuterChannel,
         };
         if (db.Caller.OnlyReports)
-            return TypedResults.Ok(ForReporter(file));
-        return TypedResults.Ok(WithoutPlans(file, await db.WithheldVisits().Select(visit => visit.ObjectId).ToHashSetAsync(ct)));
+            return ForReporter(file);
+        return WithoutPlans(file, await db.WithheldVisits().Select(visit => visit.ObjectId).ToHashSetAsync(ct));
     }
 
     // He learns how it stands and what came of it, not how the bureau goes about it.
@@ -266,13 +254,11 @@ internal static class ReadClue
         Sibling Known(Sibling other) => withheld.Contains(other.TaskId ?? "") ? other with { TaskId = null } : other;
     }
 
-    private static async Task<Results<Ok<Why>, ProblemHttpResult>> WhyDue(string id, MattersDb db, FilingClock clock, CancellationToken ct)
+    private static Outcome<Why> WhyDue([ById<MattersDb>] Clue clue, FilingClock clock)
     {
-        if (await db.Clues.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, ct) is not { } clue)
-            return Problems.NotFound();
         var inputs = new List<WhyInput> { new("发现日", BeijingTime.InChinese(clue.FilingFrom)) };
         if (clue.FilingExtendedOn is { } asked)
             inputs.Add(new("批准延长", BeijingTime.InChinese(asked)));
-        return TypedResults.Ok(DeadlineWhy.Of(clock.Answer(clue.FilingFrom, clue.FilingExtendedOn), [.. inputs]));
+        return DeadlineWhy.Of(clock.Answer(clue.FilingFrom, clue.FilingExtendedOn), [.. inputs]);
     }
 }

@@ -27,7 +27,7 @@ internal static class RegisterClue
 
     public static void Map(RouteGroupBuilder clues) => clues.MapPost("/", Handle).Requires(Permission.RegisterClues).WithSummary("登记线索");
 
-    private static async Task<Results<Created<Answer>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Created<Answer>>> Handle(
         Request request,
         MattersDb db,
         ISources sources,
@@ -43,12 +43,12 @@ internal static class RegisterClue
         var outlet = string.IsNullOrEmpty(request.OutletId) ? null : await sources.Outlet(request.OutletId, ct);
         var round = string.IsNullOrEmpty(request.PatrolId) ? null : await patrols.Find(request.PatrolId, ct);
         if (!string.IsNullOrEmpty(request.PatrolId) && round is null)
-            return Refusal.OfField("patrol-unknown", "patrolId", "没有找到这次巡查，请从网格巡查重新打开。").ToProblem();
+            return Refusal.OfField("patrol-unknown", "patrolId", "没有找到这次巡查，请从网格巡查重新打开。");
 
         if (!Decide(At(request, round), enterprise, outlet, rules, db).Try(out var what, out var why))
-            return why.ToProblem();
+            return why;
         if ((await files.Find(what.FileIds, ct)).Count != what.FileIds.Distinct().Count())
-            return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。").ToProblem();
+            return Refusal.OfField("file-unknown", "fileIds", "有附件没有找到，请重新上传。");
         var clue = await entry.Enter(what with { PatrolId = round?.Id, GridId = round?.GridId }, ct);
         await masks.SealFiles(clue, CancellationToken.None);
         return TypedResults.Created($"/api/clues/{clue.Id}", new Answer(clue.Id, clue.Number));

@@ -19,7 +19,7 @@ internal static class RegisterForLabel
 
     public static void Map(RouteGroupBuilder clues) => clues.MapPost("/for-label", Handle).Requires(Permission.RegisterClues).WithSummary("按标签批量登记线索");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Answer>> Handle(
         Request request,
         MattersDb db,
         ISources sources,
@@ -38,8 +38,7 @@ internal static class RegisterForLabel
                     found.Count == 0
                         ? "管辖范围内没有在产企业带这个标签，请选择其他标签。"
                         : $"带这个标签的在产企业有{found.Count}家，一次最多{Max}家，请用条件更窄的标签。"
-                )
-                .ToProblem();
+                );
 
         var clues = new List<NewClue>();
         foreach (var source in found)
@@ -58,11 +57,11 @@ internal static class RegisterForLabel
                 null
             );
             if (!RegisterClue.Decide(one, source, null, rules, db).Try(out var what, out var why))
-                return why.ToProblem();
+                return why;
             clues.Add(what);
         }
         foreach (var clue in clues)
             await entry.Enter(clue, ct);
-        return TypedResults.Ok(new Answer(clues.Count));
+        return new Answer(clues.Count);
     }
 }

@@ -15,12 +15,12 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
 
     public static void Map(RouteGroupBuilder clues) => clues.MapPost("/{id}/verify", Handle).Requires(Permission.TriageClues).WithSummary("核实线索，生成或并入任务");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, Workflow<Clue> workflow, CancellationToken ct)
+    private static async Task<Outcome<Answer>> Handle(string id, Request request, MattersDb db, Workflow<Clue> workflow, CancellationToken ct)
     {
         if (!(await workflow.RunForUser<VerifyClue, Request>(id, request, ct)).Try(out var done, out var problem))
             return problem;
-        var sent = db.Tasks.EvenWithheld().Where(task => task.Id == done.Thing.TaskId);
-        return TypedResults.Ok(await sent.Select(task => new Answer(task.Id, task.Number)).SingleAsync(ct));
+        var sent = db.Tasks.EvenWithheld().Where(task => task.Id == done.Entity.TaskId);
+        return await sent.Select(task => new Answer(task.Id, task.Number)).SingleAsync(ct);
     }
 
     public override Task<Refusal?> Guard(Clue entity, UnitOfWork work) => work.Check([ClueRules.NotInCase], entity);

@@ -34,40 +34,30 @@ internal static class AddPhoto
         records.MapDelete("/{id}/photos/{photo}", Remove).Requires(Permission.Inspect).WithSummary("从笔录中移除照片");
     }
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Add(
-        string id,
-        Request request,
-        MattersDb db,
-        FileStore files,
-        MarkedCopies copies,
-        PhotoDecoders decoders,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Answer>> Add([ById<MattersDb>] Inspection record, Request request, MattersDb db, FileStore files, MarkedCopies copies, PhotoDecoders decoders, CancellationToken ct)
     {
-        if (await db.Inspections.FirstOrDefaultAsync(r => r.Id == id, ct) is not { } record)
-            return Problems.NotFound();
         if ((record.Closed() ?? record.NotOfCrew(db.Caller)) is { } closed)
-            return closed.ToProblem();
+            return closed;
         var stored = await files.Find([.. new[] { request.FileId, request.ShownFileId }.OfType<string>()], ct);
         var file = stored.SingleOrDefault(each => each.Id == request.FileId);
         if (Wrong(record, request, file, db.Now) is { } why)
-            return why.ToProblem();
-        var photos = await db.Photos(id, ct);
+            return why;
+        var photos = await db.Photos(record.Id, ct);
         if (photos.FirstOrDefault(p => p.Sha256 == file!.Sha256) is { } same)
-            return Refusal.Of("photo-twice", $"同一张照片已在笔录里（{same.Subject}），不用再加。").ToProblem();
+            return Refusal.Of("photo-twice", $"同一张照片已在笔录里（{same.Subject}），不用再加。");
         // What does not open proves nothing, and nobody would see that before the hearing.
         if (!files.Examine(file!).Try(out var facts, out var broken))
-            return Unreadable(broken).ToProblem();
+            return Unreadable(broken);
         var place = string.IsNullOrWhiteSpace(request.Place) ? record.Content.Place : request.Place.Trim();
         var shown = FileKinds.IsShown(file!.Type) ? file : stored.SingleOrDefault(each => each.Id == request.ShownFileId);
         if (shown is not null && FileKinds.IsShown(shown.Type) && !decoders.Has(shown.Type))
             shown = null;
         if (shown is not null && !(await copies.Of(shown, Marks(request, place, db.Caller.Name, facts), record.Division, ct)).Try(out shown, out broken))
-            return Unreadable(broken).ToProblem();
+            return Unreadable(broken);
         var photo = new InspectionPhoto
         {
             Id = NewId.Make(),
-            InspectionId = id,
+            InspectionId = record.Id,
             Division = record.Division,
             FileId = file.Id,
             ShownFileId = shown?.Id,
@@ -89,7 +79,7 @@ internal static class AddPhoto
         var dropped = DraftRecord.DropStaleSignatures(record, [.. photos, photo]);
         Touch(db, record);
         await db.Commit(
-            new AuditRecord("inspection.photo", "inspection", id, $"笔录 {record.Number} 加入照片：{photo.Subject}").AddEvidence(
+            new AuditRecord("inspection.photo", "inspection", record.Id, $"笔录 {record.Number} 加入照片：{photo.Subject}").AddEvidence(
                 "evidence.add",
                 file.Sha256,
                 file.Size,
@@ -97,23 +87,21 @@ internal static class AddPhoto
             ),
             ct
         );
-        return TypedResults.Ok(new Answer(photo.Id, record.Version, dropped));
+        return new Answer(photo.Id, record.Version, dropped);
     }
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Remove(string id, string photo, MattersDb db, CancellationToken ct)
+    private static async Task<Outcome<Answer>> Remove([ById<MattersDb>] Inspection record, string photo, MattersDb db, CancellationToken ct)
     {
-        if (await db.Inspections.FirstOrDefaultAsync(r => r.Id == id, ct) is not { } record)
-            return Problems.NotFound();
         if ((record.Closed() ?? record.NotOfCrew(db.Caller)) is { } closed)
-            return closed.ToProblem();
-        var photos = await db.Photos(id, ct);
+            return closed;
+        var photos = await db.Photos(record.Id, ct);
         if (photos.FirstOrDefault(p => p.Id == photo) is not { } taken)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.Remove(taken);
         var dropped = DraftRecord.DropStaleSignatures(record, photos.Where(p => p != taken));
         Touch(db, record);
-        await db.Commit(new AuditRecord("inspection.photo-out", "inspection", id, $"笔录 {record.Number} 移出照片：{taken.Subject}（原件和存证保留）"), ct);
-        return TypedResults.Ok(new Answer(photo, record.Version, dropped));
+        await db.Commit(new AuditRecord("inspection.photo-out", "inspection", record.Id, $"笔录 {record.Number} 移出照片：{taken.Subject}（原件和存证保留）"), ct);
+        return new Answer(photo, record.Version, dropped);
     }
 
     // Photos are part of what is signed: whoever signs must have seen the latest, so the record's version moves with them.

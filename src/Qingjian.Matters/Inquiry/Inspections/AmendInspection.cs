@@ -12,7 +12,7 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : EntityActio
 
     public static void Map(RouteGroupBuilder records) => records.MapPost("/{id}/amendments", Handle).Requires(Permission.Inspect).WithSummary("补正已封存的笔录");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Answer>> Handle(
         string id,
         Request request,
         MattersDb db,
@@ -23,7 +23,7 @@ internal sealed class AmendInspection(MattersDb db, Rulebook book) : EntityActio
         if (!(await workflow.RunForUser<AmendInspection, Request>(id, request, ct)).Try(out _, out var problem))
             return problem;
         var made = db.Set<InspectionAmendment>().Local.Single();
-        return TypedResults.Ok(new Answer(made.Id, made.Ordinal, made.Sha256));
+        return new Answer(made.Id, made.Ordinal, made.Sha256);
     }
 
     public override Refusal? StateRefusal(Inspection entity) =>

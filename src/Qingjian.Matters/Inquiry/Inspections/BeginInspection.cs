@@ -23,7 +23,7 @@ internal sealed class BeginInspection(
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/{id}/arrive", Handle).Requires(Permission.Inspect).WithSummary("到达现场，开始检查");
 
-    private static async Task<Results<Created<Answer>, ProblemHttpResult>> Handle(string id, Request request, Workflow<FieldTask> workflow, CancellationToken ct)
+    private static async Task<Outcome<Created<Answer>>> Handle(string id, Request request, Workflow<FieldTask> workflow, CancellationToken ct)
     {
         if (!(await workflow.RunForUser<BeginInspection, Request>(id, request, ct)).Try(out var done, out var problem))
             return problem;

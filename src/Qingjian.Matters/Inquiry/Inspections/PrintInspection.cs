@@ -18,12 +18,12 @@ internal static class PrintInspection
         records.MapGet("/{id}/text", Text).Requires(Permission.ReadClues).WithSummary("检查笔录的正文");
     }
 
-    private static async Task<Results<Ok<ReadPaper.PaperSheet>, ProblemHttpResult>> Text(
+    private static async Task<Outcome<ReadPaper.PaperSheet>> Text(
         string id,
         MattersDb db,
         PrintedRecord printed,
         CancellationToken ct
-    ) => await Find(id, db, ct) is { } record ? TypedResults.Ok(ReadPaper.PaperSheet.Of(await printed.Read(record, ct))) : Problems.NotFound();
+    ) => await Find(id, db, ct) is { } record ? ReadPaper.PaperSheet.Of(await printed.Read(record, ct)) : Refusal.NotFound;
 
     private static async Task<Inspection?> Find(string id, MattersDb db, CancellationToken ct)
     {
@@ -33,7 +33,7 @@ internal static class PrintInspection
         return record;
     }
 
-    private static Task<Results<FileContentHttpResult, ProblemHttpResult>> Handle(
+    private static Task<Outcome<FileContentHttpResult>> Handle(
         string id,
         MattersDb db,
         PrintedRecord printed,
@@ -41,7 +41,7 @@ internal static class PrintInspection
         CancellationToken ct
     ) => Download(id, db, printed, null, auditTrail, ct);
 
-    private static Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(
+    private static Task<Outcome<FileContentHttpResult>> Pdf(
         string id,
         MattersDb db,
         PrintedRecord printed,
@@ -50,7 +50,7 @@ internal static class PrintInspection
         CancellationToken ct
     ) => Download(id, db, printed, converter, auditTrail, ct);
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Download(
+    private static async Task<Outcome<FileContentHttpResult>> Download(
         string id,
         MattersDb db,
         PrintedRecord printed,
@@ -60,12 +60,12 @@ internal static class PrintInspection
     )
     {
         if (await Find(id, db, ct) is not { } record)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (record.State != InspectionState.Sealed)
-            return Refusal.Of("record-not-sealed", "笔录封存后才能下载文书。").ToProblem();
+            return Refusal.Of("record-not-sealed", "笔录封存后才能下载文书。");
         var paper = await printed.Docx(record, ct);
         if (converter is not null && !(await converter.Convert(paper, Convert.ToHexStringLower(SHA256.HashData(paper)), ct)).Try(out paper, out var why))
-            return why.ToProblem(StatusCodes.Status503ServiceUnavailable);
+            return why.WithStatus(StatusCodes.Status503ServiceUnavailable);
         await auditTrail.Record(new AuditRecord("inspection.print", "inspection", id, $"下载笔录文书 {record.Number}"), ct);
         return TypedResults.File(
             paper,

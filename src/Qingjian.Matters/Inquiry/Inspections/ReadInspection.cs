@@ -77,20 +77,12 @@ internal static class ReadInspection
 
     public static void Map(RouteGroupBuilder records) => records.MapGet("/{id}", Handle).Requires(Permission.ReadClues).WithSummary("检查笔录详情");
 
-    private static async Task<Results<Ok<RecordFile>, ProblemHttpResult>> Handle(
-        string id,
-        MattersDb db,
-        IDivisions divisions,
-        Workflow<Inspection> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<RecordFile>> Handle([ById<MattersDb>] Inspection r, MattersDb db, IDivisions divisions, Workflow<Inspection> workflow, CancellationToken ct)
     {
-        if (await db.Inspections.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, ct) is not { } r)
-            return Problems.NotFound();
-        var photos = await db.Photos(id, ct);
+        var photos = await db.Photos(r.Id, ct);
         var amendments = await db.Set<InspectionAmendment>()
             .AsNoTracking()
-            .Where(a => a.InspectionId == id)
+            .Where(a => a.InspectionId == r.Id)
             .OrderBy(a => a.Ordinal)
             .Select(a => new AmendmentView(a.Ordinal, a.Reason, a.Text, a.ByName, a.At, a.Sha256, a.PaperId))
             .ToListAsync(ct);
@@ -101,10 +93,9 @@ internal static class ReadInspection
             .Select(c => new SourceView(c.Number, c.Content, c.OrderId, c.OrderNumber))
             .ToListAsync(ct);
         var task = await db.Tasks.AsNoTracking().Where(t => t.Id == r.TaskId).Select(t => t.Number).FirstOrDefaultAsync(ct);
-        var steps = await db.Steps.AsNoTracking().Of([id]).ToListAsync(ct);
+        var steps = await db.Steps.AsNoTracking().Of([r.Id]).ToListAsync(ct);
         var next = await workflow.NextActions(r, ct);
-        return TypedResults.Ok(
-            new RecordFile(
+        return new RecordFile(
                 r.Id,
                 r.Number,
                 r.State,
@@ -154,7 +145,6 @@ internal static class ReadInspection
                 next,
                 r.NotebookId is not null,
                 r.OnPhone
-            )
-        );
+            );
     }
 }

@@ -19,16 +19,14 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : EntityA
 
     public static void Map(RouteGroupBuilder records) => records.MapGet("/{id}/check", Check).Requires(Permission.ReadClues).WithSummary("检查笔录是否具备封存条件");
 
-    private static async Task<Results<Ok<Readiness>, ProblemHttpResult>> Check(string id, MattersDb db, CancellationToken ct) =>
+    private static async Task<Outcome<Readiness>> Check(string id, MattersDb db, CancellationToken ct) =>
         await db.Inspections.AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, ct) is not { } record
-            ? Problems.NotFound()
-            : TypedResults.Ok(
-                new Readiness(
+            ? Refusal.NotFound
+            : new Readiness(
                     record.State == InspectionState.Draft
                         ? [.. SealCheck.Of(record, await db.Photos(id, ct), db.Now), .. SealCheck.LateInterviews(record)]
                         : []
-                )
-            );
+                );
 
     public override Refusal? StateRefusal(Inspection entity) => entity.Closed();
 

@@ -3,33 +3,30 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 /// <summary>Writes the open record. Saved at each field, so an unfinished one is fine; a change drops the signatures on the former text.</summary>
 internal static class WriteInspection
 {
-    internal sealed record Request(long Version, DateTimeOffset StartedAt, DateTimeOffset? EndedAt, RecordContent Content);
+    internal sealed record Request(long Version, DateTimeOffset StartedAt, DateTimeOffset? EndedAt, RecordContent Content) : IRequest;
 
     internal sealed record Answer(long Version, int SignaturesDropped);
 
     public static void Map(RouteGroupBuilder records) => records.MapPut("/{id}", Handle).Requires(Permission.Inspect).WithSummary("填写检查笔录");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, InquiryLaw law, CancellationToken ct)
+    private static async Task<Outcome<Answer>> Handle([ById<MattersDb>(ChecksVersion = true)] Inspection record, Request request, MattersDb db, InquiryLaw law, CancellationToken ct)
     {
-        if (await db.Inspections.FirstOrDefaultAsync(r => r.Id == id, ct) is not { } record)
-            return Problems.NotFound();
         if ((record.Closed() ?? record.NotOfCrew(db.Caller)) is { } closed)
-            return closed.ToProblem();
+            return closed;
         if (Wrong(record, request, law.Steps(BeijingTime.DayOf(record.CreatedAt)).Body.BegunBeforeArrivalHours, db.Now) is { } why)
-            return why.ToProblem();
+            return why;
         if (
             request.EndedAt is { } end
-            && await OnePlaceAtATime.Overlap(db, id, record.LeadPersonId, record.SecondPersonId, request.StartedAt, end, ct) is { } twice
+            && await OnePlaceAtATime.Overlap(db, record.Id, record.LeadPersonId, record.SecondPersonId, request.StartedAt, end, ct) is { } twice
         )
-            return twice.ToProblem();
-        db.ExpectVersion(record, request.Version);
+            return twice;
         (record.StartedAt, record.EndedAt, record.Content) = (request.StartedAt, request.EndedAt, request.Content.Normalised());
-        var dropped = DraftRecord.DropStaleSignatures(record, await db.Photos(id, ct));
+        var dropped = DraftRecord.DropStaleSignatures(record, await db.Photos(record.Id, ct));
         await db.Commit(
-            new AuditRecord("inspection.write", "inspection", id, dropped > 0 ? $"修改笔录 {record.Number}，原签名 {dropped} 个失效" : $"填写笔录 {record.Number}"),
+            new AuditRecord("inspection.write", "inspection", record.Id, dropped > 0 ? $"修改笔录 {record.Number}，原签名 {dropped} 个失效" : $"填写笔录 {record.Number}"),
             ct
         );
-        return TypedResults.Ok(new Answer(record.Version, dropped));
+        return new Answer(record.Version, dropped);
     }
 
     // Only what can never be right is refused here; what is merely missing waits for the seal.

@@ -26,21 +26,13 @@ internal static class AskForMaterial
             AskedAt = db.Now,
         };
 
-    private static async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(
-        Request request,
-        MattersDb db,
-        ISources sources,
-        Workflow<MaterialRequest> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Asked>> Handle([Validated] Request request, MattersDb db, ISources sources, Workflow<MaterialRequest> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request, db.Today) is { } fault)
-            return fault.ToProblem();
         if (await sources.Enterprise(request.EnterpriseId, ct) is not { } firm)
-            return Refusal.OfField("material-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。").ToProblem();
+            return Refusal.OfField("material-firm", "enterpriseId", "没有找到这家企业，或不在您的管辖范围内。");
         var made = Make(firm, request.What.Trim(), request.DueOn, db);
         await workflow.Commit(made, workflow.BeginCreate(made, "ask", "调取材料", ct));
-        return TypedResults.Ok(new Asked(made.Id));
+        return new Asked(made.Id);
     }
 }
 

@@ -106,7 +106,7 @@ internal static class ListOutreach
         );
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Correct(
+    private static async Task<Refusal?> Correct(
         string id,
         Request request,
         MattersDb db,
@@ -115,18 +115,18 @@ internal static class ListOutreach
     )
     {
         if (await db.Tasks.SingleOrDefaultAsync(each => each.Id == id && each.Outreach != null, ct) is not { } task)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var heads = db.Caller.May(Permission.DispatchTasks) && task.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal);
         if ((FormFields.Validate(request) ?? (heads ? null : task.NotOfCrew(db.Caller))) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var (stays, was) = (request.People > 0, $"{task.OutreachPeople}人次，{task.Outreach}");
         if (!(await Handouts.Replace(db, id, stays ? request.Materials ?? [] : [], ct)).Try(out var handed, out var why))
-            return why.ToProblem();
+            return why;
         db.ExpectVersion(task, request.Version);
         task.Outreach = stays ? request.Matter.Trim() : null;
         task.OutreachPeople = stays ? request.People : null;
         var line = stays ? $"更正普法记录：{was} → {request.People}人次，{task.Outreach} {handed}".Trim() : $"撤回普法记录：{was}";
         await workflow.Commit(task, workflow.BeginChange(task, "correct-outreach", line, ct).WithReason(request.Reason));
-        return TypedResults.NoContent();
+        return null;
     }
 }

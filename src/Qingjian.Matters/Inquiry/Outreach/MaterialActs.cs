@@ -13,7 +13,7 @@ internal static class AddMaterial
 
     internal sealed record Added(string Id);
 
-    public static async Task<Results<Ok<Added>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Added>> Handle(
         Request request,
         MattersDb db,
         FileStore files,
@@ -22,11 +22,11 @@ internal static class AddMaterial
     )
     {
         if ((FormFields.Validate(request) ?? await files.Lacking(request.FileIds, ct)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var (title, area) = (request.Title.Trim(), db.Caller.DivisionCode);
         await db.ClaimUnique(["material", area, title], ct);
         if (await db.Set<OutreachMaterial>().AnyAsync(each => each.Title == title && each.Area == area && each.State == OutreachMaterialState.InUse, ct))
-            return Refusal.OfField("material-double", "title", "已经有这份材料；加印的请在它的页面上入库。").ToProblem();
+            return Refusal.OfField("material-double", "title", "已经有这份材料；加印的请在它的页面上入库。");
         var material = new OutreachMaterial
         {
             Id = NewId.Make(),
@@ -40,7 +40,7 @@ internal static class AddMaterial
             MadeAt = db.Now,
         };
         await workflow.Commit(material, workflow.BeginCreate(material, "add", material.Copies > 0 ? $"登记普法材料，入库{material.Copies}份" : "登记普法材料", ct));
-        return TypedResults.Ok(new Added(material.Id));
+        return new Added(material.Id);
     }
 }
 

@@ -13,7 +13,7 @@ internal static class DeclareInterest
         recusals.MapPost("/{id}/end", End).Requires(Permission.HandleTasks).WithSummary("结束回避");
     }
 
-    private static async Task<Results<Created<ListRecusals.Row>, ProblemHttpResult>> Declare(
+    private static async Task<Outcome<Created<ListRecusals.Row>>> Declare(
         Request request,
         MattersDb db,
         ISources sources,
@@ -21,12 +21,12 @@ internal static class DeclareInterest
     )
     {
         if (string.IsNullOrWhiteSpace(request.Reason))
-            return Refusal.OfField("reason-missing", "reason", "请写明利害关系，例如：近亲属在该单位任职。").ToProblem();
+            return Refusal.OfField("reason-missing", "reason", "请写明利害关系，例如：近亲属在该单位任职。");
         if (await sources.Enterprise(request.EnterpriseId, ct) is not { } firm)
-            return Refusal.OfField("enterprise-unknown", "enterpriseId", "没有找到这家企业，请重新选择。").ToProblem();
+            return Refusal.OfField("enterprise-unknown", "enterpriseId", "没有找到这家企业，请重新选择。");
         await db.ClaimUnique(["recusal", db.Caller.PersonId, firm.Id], ct);
         if (db.Caller.IsAmong((await db.Recused(firm.Id, ct)).Keys))
-            return Refusal.Of("recusal-twice", $"您已经申报过对{firm.Name}回避，不用重复申报。").ToProblem();
+            return Refusal.Of("recusal-twice", $"您已经申报过对{firm.Name}回避，不用重复申报。");
         var row = new Recusal
         {
             Id = NewId.Make(),
@@ -48,19 +48,19 @@ internal static class DeclareInterest
         );
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, EndRequest request, MattersDb db, CancellationToken ct)
+    private static async Task<Refusal?> End(string id, EndRequest request, MattersDb db, CancellationToken ct)
     {
         if (await db.Recusals.FirstOrDefaultAsync(r => r.Id == id, ct) is not { } row || !db.Caller.Is(row.PersonId))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (row.EndedAt is not null)
-            return Refusal.Of("recusal-ended", "这项回避已经解除。").ToProblem();
+            return Refusal.Of("recusal-ended", "这项回避已经解除。");
         if (string.IsNullOrWhiteSpace(request.Reason))
-            return Refusal.OfField("reason-missing", "reason", "请写明解除的理由。").ToProblem();
+            return Refusal.OfField("reason-missing", "reason", "请写明解除的理由。");
         db.ExpectVersion(row, request.Version);
         (row.EndedAt, row.EndReason) = (db.Now, request.Reason.Trim());
         var audit = new AuditRecord("recusal.end", "recusal", row.Id, $"{row.PersonName}解除对{row.Target}的回避") { Reason = row.EndReason };
         db.Note(audit);
         await db.Commit(audit, ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

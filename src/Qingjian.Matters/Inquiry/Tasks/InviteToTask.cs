@@ -10,12 +10,10 @@ internal sealed class InviteToTask(MattersDb db, IOfficers officers) : EntityAct
     public static void Map(RouteGroupBuilder tasks) =>
         tasks.MapGet("/{id}/colleagues", Offer).Requires(Permission.DispatchTasks).WithSummary("可以邀请参加任务的人员");
 
-    private static async Task<Results<Ok<List<Colleague>>, ProblemHttpResult>> Offer(string id, MattersDb db, InviteToTask invite, CancellationToken ct) =>
+    private static async Task<Outcome<List<Colleague>>> Offer(string id, MattersDb db, InviteToTask invite, CancellationToken ct) =>
         await db.Tasks.AsNoTracking().InDivision(db.Caller.DivisionCode).SingleOrDefaultAsync(each => each.Id == id, ct) is { } task
-            ? TypedResults.Ok(
-                (await invite.Free(task, ct)).ConvertAll(each => new Colleague(each.PersonId, each.Name, each.Organisation.ShortName, each.JobTitle))
-            )
-            : Problems.NotFound();
+            ? (await invite.Free(task, ct)).ConvertAll(each => new Colleague(each.PersonId, each.Name, each.Organisation.ShortName, each.JobTitle))
+            : Refusal.NotFound;
 
     public override async Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)
     {

@@ -42,20 +42,8 @@ internal static class OfferOfficers
         tasks.MapGet("/{id}/officers", Handle).Requires(Permission.DispatchTasks).WithSummary("可以派给任务的执法人员");
 
     // Devices are codes between commas, "none" for no device; unasked, those of the task.
-    private static async Task<Results<Ok<Offers>, ProblemHttpResult>> Handle(
-        string id,
-        MattersDb db,
-        IOfficers officers,
-        VisitBudget budget,
-        IDeviceSkills skills,
-        FreestOfficers freest,
-        CancellationToken ct,
-        DateOnly? on = null,
-        string? devices = null
-    )
+    private static async Task<Outcome<Offers>> Handle([ById<MattersDb>] FieldTask task, MattersDb db, IOfficers officers, VisitBudget budget, IDeviceSkills skills, FreestOfficers freest, CancellationToken ct, DateOnly? on = null, string? devices = null)
     {
-        if (await db.Tasks.AsNoTracking().FirstOrDefaultAsync(t => t.Id == id, ct) is not { } task)
-            return Problems.NotFound();
         var day = on ?? db.Today;
         var at = DispatchTask.Instant(day, db.Now);
         var qualified = await officers.Qualified(task.Division, at, ct);
@@ -66,12 +54,11 @@ internal static class OfferOfficers
         var able = free.ToLookup(o => needed.Count == 0 || needed.Any(device => held[o.PersonId].Contains(device.Code)));
         var planned = await db
             .Tasks.AsNoTracking()
-            .Where(t => t.VisitOn == day && t.Id != id && !TaskStateMachine.Ended.Contains(t.State))
+            .Where(t => t.VisitOn == day && t.Id != task.Id && !TaskStateMachine.Ended.Contains(t.State))
             .Select(t => new { t.LeadPersonId, t.SecondPersonId })
             .ToListAsync(ct);
         bool WorkAllDevices(string lead, string second) => needed.All(device => held[lead].Contains(device.Code) || held[second].Contains(device.Code));
-        return TypedResults.Ok(
-            new Offers(
+        return new Offers(
                 day,
                 [
                     .. able[true]
@@ -99,7 +86,6 @@ internal static class OfferOfficers
                         .OrderBy(kind => kind.Officers == 0),
                 ],
                 task.DrawnCrew.Count > 0 ? [] : await freest.Pair(task, [.. able[true]], day, WorkAllDevices, ct)
-            )
-        );
+            );
     }
 }

@@ -36,7 +36,7 @@ internal static class PlanCheck
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapPost("/", Handle).Requires(Permission.DispatchTasks).WithSummary("安排检查任务");
 
-    private static async Task<Results<Ok<Planned>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Planned>> Handle(
         Request request,
         MattersDb db,
         ISources sources,
@@ -50,11 +50,11 @@ internal static class PlanCheck
     )
     {
         if (await sources.Enterprise(request.EnterpriseId, ct) is not { } source)
-            return Refusal.OfField("check-source", "enterpriseId", "没有找到这家单位，或不在您的管辖范围内。").ToProblem();
+            return Refusal.OfField("check-source", "enterpriseId", "没有找到这家单位，或不在您的管辖范围内。");
         var chosen = law.Matters(db.Today).Body.Of(request.Matters ?? []).ToList();
         var matter = UserInput.Text(request.Matter) is { Length: > 0 } typed ? typed : string.Join("、", chosen.Select(each => each.Name));
         if (await db.Check(Rules(rules, law.Sources(db.Today), ct), new(source, request with { Matter = matter })) is { } why)
-            return why.ToProblem();
+            return why;
         var task = await maker.At(source, request.Element, matter, ct);
         task.Matters = chosen.ConvertAll(each => each.Code);
         if (request.OffSite)
@@ -66,6 +66,6 @@ internal static class PlanCheck
         if (request.OffSite)
             await remotely.Execute(task, new(task.Version), work);
         await workflow.Commit(task, work);
-        return TypedResults.Ok(new Planned(task.Id, task.Number));
+        return new Planned(task.Id, task.Number);
     }
 }

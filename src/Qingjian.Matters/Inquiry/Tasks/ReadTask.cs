@@ -117,7 +117,7 @@ internal static class ReadTask
         tasks.MapGet("/{id}/step-clock", WhyDue).Requires(Permission.ReadOwnReports).WithSummary("任务当前环节的期限是怎样算出的");
     }
 
-    private static async Task<Results<Ok<TaskFile>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<TaskFile>> Handle(
         string id,
         MattersDb db,
         InquiryLaw law,
@@ -130,7 +130,7 @@ internal static class ReadTask
     )
     {
         if (await db.Tasks.AsNoTracking().FirstOrDefaultAsync(t => t.Id == id, ct) is not { } t)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var sources = law.Sources(BeijingTime.DayOf(t.InitiatedAt));
         var clues = await db.Clues.AsNoTracking().Where(c => c.TaskId == id).OrderBy(c => c.RegisteredAt).ToListAsync(ct);
         var official = !db.Caller.OnlyReports;
@@ -146,8 +146,7 @@ internal static class ReadTask
         foreach (var each in t.DrawnCrew)
             if (await officers.Person(each, ct) is { } person)
                 drawn.Add(new(each, person.Name, person.Organisation.ShortName));
-        return TypedResults.Ok(
-            new TaskFile(
+        return new TaskFile(
                 t.Id,
                 t.Number,
                 t.State,
@@ -234,14 +233,11 @@ internal static class ReadTask
                 OuterChannel = t.OuterChannel,
                 FeedbackBy = t.FeedbackBy,
                 Looks = db.Caller.HeadsVisits && t.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? await db.LooksOf(id, ct) : null,
-            }
-        );
+            };
     }
 
-    private static async Task<Results<Ok<Why>, ProblemHttpResult>> WhyDue(string id, MattersDb db, InquiryLaw law, CancellationToken ct)
+    private static Outcome<Why> WhyDue([ById<MattersDb>] FieldTask task, InquiryLaw law)
     {
-        if (await db.Tasks.AsNoTracking().FirstOrDefaultAsync(t => t.Id == id, ct) is not { } task)
-            return Problems.NotFound();
         var rule = law.Steps(BeijingTime.DayOf(task.StepSince));
         var limit = rule.Body.Steps.FirstOrDefault(s => string.Equals(s.State, task.State.ToString(), StringComparison.OrdinalIgnoreCase));
         var lines = limit is null
@@ -259,16 +255,14 @@ internal static class ReadTask
             inputs.Add(new($"{task.OuterChannel}的期限，各环节不晚于它", Clock(outer)));
         if (task.DueAt is { } whole)
             inputs.Add(new("整个任务的期限", Clock(whole)));
-        return TypedResults.Ok(
-            new Why(
+        return new Why(
                 "本环节期限",
                 task.StepDue is { } due ? $"应在{Clock(due)}前{task.WaitsFor}。" : "没有期限。",
                 [new WhyRule(rule.Title, rule.Document, null, rule.Trust, rule.Sha256) { Setting = rule.Setting }],
                 inputs,
                 lines,
                 ["期限是本系统设定的工作时限，不是法定期限。"]
-            )
-        );
+            );
     }
 
     private static string Clock(DateTimeOffset at) => $"{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm}";

@@ -15,7 +15,7 @@ internal interface ISourceDoubts
 internal sealed class SourceDoubts(IEnumerable<ISourceDoubts> kinds)
 {
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGet("/api/source-doubts/{id}", Read).Requires(Permission.ReadClues).WithTags("tasks").WithSummary("一家企业还没有查清的数据疑点");
+        app.MapGroup("/api").MapGet("/source-doubts/{id}", Read).Requires(Permission.ReadClues).WithTags("tasks").WithSummary("一家企业还没有查清的数据疑点");
 
     public async Task<List<SourceDoubt>> Of(string enterpriseId, CancellationToken ct)
     {
@@ -25,10 +25,10 @@ internal sealed class SourceDoubts(IEnumerable<ISourceDoubts> kinds)
         return all;
     }
 
-    private static async Task<Results<Ok<List<SourceDoubt>>, ProblemHttpResult>> Read(
+    private static async Task<Outcome<List<SourceDoubt>>> Read(
         string id,
         ISources sources,
         SourceDoubts doubts,
         CancellationToken ct
-    ) => await sources.Enterprise(id, ct) is null ? Problems.NotFound() : TypedResults.Ok(await doubts.Of(id, ct));
+    ) => await sources.Enterprise(id, ct) is null ? Refusal.NotFound : await doubts.Of(id, ct);
 }

@@ -39,12 +39,12 @@ internal static class VisitCode
     }
 
     // Only who goes there shows it.
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Code(string id, MattersDb db, PublicSite site, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> Code(string id, MattersDb db, PublicSite site, CancellationToken ct)
     {
         if (await db.Tasks.AsNoTracking().SingleOrDefaultAsync(task => task.Id == id, ct) is not { VisitCode: { } code } task)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (task.NotOfCrew(db.Caller) is { } why)
-            return why.ToProblem();
+            return why;
         var address = site.AddressOnScreen($"/public/visit/{code}");
         return TypedResults.File(PublicSite.Picture(address), "image/png");
     }
@@ -55,17 +55,16 @@ internal static class VisitCode
         return system.GetRequiredService<MattersDb>().Tasks.SingleOrDefaultAsync(task => task.VisitCode == typed && task.VisitCode != null, ct);
     }
 
-    private static async Task<Results<Ok<Door>, ProblemHttpResult>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
+    private static async Task<Outcome<Door>> Look(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
         var system = scope.ServiceProvider;
         if (await Find(system, code, ct) is not { } task)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (task.ScannedAt is null && await system.GetRequiredService<Workflow<FieldTask>>().Run<ScanVisit, ScanVisit.Seen>(task, new(), ct) is { } early)
-            return early.ToProblem();
+            return early;
         var approval = (await system.GetRequiredService<MattersDb>().Papers(task.Id, ct)).LastOrDefault(paper => paper.Code == "DOC02");
-        return TypedResults.Ok(
-            new Door(
+        return new Door(
                 (await system.GetRequiredService<IOfficers>().OrganisationFor(task.Division, OrganisationKind.Bureau, ct))?.Name ?? task.Crew[0].Unit,
                 task.Target,
                 task.ClueId is null && task.ProblemId is null ? "按计划检查遵守生态环境法律法规的情况" : "按线索核实生态环境问题",
@@ -74,25 +73,15 @@ internal static class VisitCode
                 approval?.Number,
                 task.FeedbackAt is not null,
                 task.Rating
-            )
-        );
+            );
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Rate(
-        string code,
-        RateVisit.Request request,
-        IServiceScopeFactory scopes,
-        CancellationToken ct
-    )
+    private static async Task<Refusal?> Rate(string code, [Validated] RateVisit.Request request, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         await using var scope = scopes.AsSystem();
         if (await Find(scope.ServiceProvider, code, ct) is not { } task)
-            return Problems.NotFound();
-        return await scope.ServiceProvider.GetRequiredService<Workflow<FieldTask>>().Run<RateVisit, RateVisit.Request>(task, request, ct) is { } refused
-            ? refused.ToProblem()
-            : TypedResults.NoContent();
+            return Refusal.NotFound;
+        return await scope.ServiceProvider.GetRequiredService<Workflow<FieldTask>>().Run<RateVisit, RateVisit.Request>(task, request, ct);
     }
 }
 

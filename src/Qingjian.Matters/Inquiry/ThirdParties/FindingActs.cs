@@ -15,7 +15,7 @@ internal static class ReportThirdPartyFinding
 
     internal sealed record Reported(string Id);
 
-    public static async Task<Results<Ok<Reported>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Reported>> Handle(
         Request request,
         MattersDb db,
         IThirdParties bodies,
@@ -26,19 +26,19 @@ internal static class ReportThirdPartyFinding
     )
     {
         if ((FormFields.Validate(request) ?? await files.Lacking(request.FileIds, ct)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (db.Caller.OrganisationId is not { } body || !(await bodies.NamesById(ct)).TryGetValue(body, out var name))
-            return Refusal.Of("third-party-barred", "贵机构不在册或者处于禁入期，不能上报，请联系生态环境局。").ToProblem();
+            return Refusal.Of("third-party-barred", "贵机构不在册或者处于禁入期，不能上报，请联系生态环境局。");
         if (divisions.Find(request.Division) is null || !request.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.OfField("finding-division", "division", "请选择服务范围内的区县。").ToProblem();
+            return Refusal.OfField("finding-division", "division", "请选择服务范围内的区县。");
         if (request.FoundAt > db.Now || request.FoundAt < db.Now.AddYears(-1))
-            return Refusal.OfField("finding-time", "foundAt", "发现时间应在一年以内，不能晚于现在。").ToProblem();
+            return Refusal.OfField("finding-time", "foundAt", "发现时间应在一年以内，不能晚于现在。");
         var (target, content) = (UserInput.Line(request.Target), request.Content.Trim());
         var since = request.FoundAt.AddDays(-1);
         await db.ClaimUnique(["third party finding", target, content], ct);
         var standing = db.Set<ThirdPartyFinding>().Where(each => each.State == ThirdPartyFindingState.Reported);
         if (await standing.AnyAsync(each => each.Target == target && each.Content == content && each.FoundAt > since, ct))
-            return Refusal.OfField("finding-double", "content", "这个问题已经上报过；要补充的，请打开它更正。").ToProblem();
+            return Refusal.OfField("finding-double", "content", "这个问题已经上报过；要补充的，请打开它更正。");
         var finding = new ThirdPartyFinding
         {
             Id = NewId.Make(),
@@ -55,7 +55,7 @@ internal static class ReportThirdPartyFinding
             ReportedAt = db.Now,
         };
         await workflow.Commit(finding, workflow.BeginCreate(finding, "report", "上报问题", ct).Publish(new ThirdPartyReported(finding.Id, null, null)));
-        return TypedResults.Ok(new Reported(finding.Id));
+        return new Reported(finding.Id);
     }
 }
 

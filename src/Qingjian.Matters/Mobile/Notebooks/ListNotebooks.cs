@@ -40,16 +40,14 @@ internal static class ListNotebooks
     // Numbers of people stand in it unmasked: for those who carry the matter on.
     public static void Map(RouteGroupBuilder books) => books.MapGet("/{id}/notes", Read).Requires(Permission.HandleTasks).WithSummary("现场记录的全部内容");
 
-    private static async Task<Results<Ok<Contents>, ProblemHttpResult>> Read(string id, MattersDb db, Intake intake, CancellationToken ct)
+    private static async Task<Outcome<Contents>> Read([ById<MattersDb>] Notebook found, MattersDb db, Intake intake, CancellationToken ct)
     {
-        if (await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(book => book.Id == id, ct) is not { } found)
-            return Problems.NotFound();
         var (noted, record) = (await Noted.Of(db, found, ct), await intake.RecordOf(found, ct));
         var brief = noted.Notes.Select(note => note with { Arrival = note.Arrival is null ? null : new(null), Read = note.Read is null ? null : "" });
-        var sighting = await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.NotebookId == id, ct);
+        var sighting = await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.NotebookId == found.Id, ct);
         // The words of a report may tell of an informant. They are read in its clue, which hides him.
         if (found.IsSighting() && sighting?.SecondId is null)
             brief = brief.Where(note => note.Sighted is null && note.Write is null);
-        return TypedResults.Ok(new Contents(record?.Id, record?.Number, noted.Sheet, [.. brief], sighting?.Id));
+        return new Contents(record?.Id, record?.Number, noted.Sheet, [.. brief], sighting?.Id);
     }
 }

@@ -23,7 +23,7 @@ internal static class OpenNotebook
     /// <summary>Whether a text is an id as phones make them.</summary>
     public static bool IsId(string text) => text.Length == 32 && text.All(char.IsAsciiHexDigitLower);
 
-    private static async Task<Results<Ok<Intake.Standing>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Intake.Standing>> Handle(
         string id,
         Cover cover,
         MattersDb db,
@@ -35,12 +35,12 @@ internal static class OpenNotebook
     )
     {
         if (await intake.Find(id, ct) is { } known)
-            return known.WrappedKey == cover.Key ? TypedResults.Ok(await intake.Of(known, await intake.Arrive(known, ct), ct)) : Unfit();
+            return known.WrappedKey == cover.Key ? await intake.Of(known, await intake.Arrive(known, ct), ct) : Unfit();
         var phone = await db.Set<Phone>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == cover.PhoneId, ct);
         if (phone is null || !Intake.MayCarry(db.Caller, phone.PersonId) || await db.Set<Notebook>().IgnoreQueryFilters().AnyAsync(book => book.Id == id, ct))
             return Refusal
                 .Of("phone-unknown", "这份记录不是您登记的手机记的。请用本人的账号登录，或者导出后交给派发任务的负责人。")
-                .ToProblem(StatusCodes.Status404NotFound);
+                .WithStatus(StatusCodes.Status404NotFound);
         var (owner, name) = await phone.Owner(holders, ct);
         var installation = await keys.Get(ct);
         var wrapped = new byte[cover.Key.Length];
@@ -72,7 +72,7 @@ internal static class OpenNotebook
         };
         var line = db.Caller.Is(phone.PersonId) ? $"{name}的手机开始传来记录" : $"从导出文件收入{name}手机上的记录";
         await workflow.Commit(book, workflow.BeginCreate(book, "open", line, ct).AddEvidenceDetail(cover));
-        return TypedResults.Ok(await intake.Of(book, null, ct));
+        return await intake.Of(book, null, ct);
     }
 
     // The house signed that he was sent there, wherever the task has gone since.
@@ -97,6 +97,6 @@ internal static class OpenNotebook
             : null;
     }
 
-    private static ProblemHttpResult Unfit() =>
-        Refusal.Of("notebook-unfit", "这份记录的签名或者密钥与本系统对不上，没有收下。请保留手机里的数据，并联系系统管理员。").ToProblem();
+    private static Refusal Unfit() =>
+        Refusal.Of("notebook-unfit", "这份记录的签名或者密钥与本系统对不上，没有收下。请保留手机里的数据，并联系系统管理员。");
 }

@@ -72,10 +72,10 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
             .Requires(Permission.ReadClues)
             .WithSummary("任务的现场进展");
 
-    private async Task<Results<Ok<Progress>, ProblemHttpResult>> Handle(string taskId, CancellationToken ct) =>
+    private async Task<Outcome<Progress>> Handle(string taskId, CancellationToken ct) =>
         await db.Tasks.AsNoTracking().FirstOrDefaultAsync(task => task.Id == taskId, ct) is { } found
-            ? TypedResults.Ok(await Of(found, ct))
-            : Problems.NotFound();
+            ? await Of(found, ct)
+            : Refusal.NotFound;
 
     public async Task<Progress> Of(FieldTask task, CancellationToken ct)
     {

@@ -20,7 +20,7 @@ internal static class SubmitNotebook
 
     public static void Map(RouteGroupBuilder books) => books.MapPut("/{id}/submission", Handle).Requires(Permission.RegisterClues).WithSummary("手机提交现场记录");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Answer>> Handle(
         string id,
         Request request,
         MattersDb db,
@@ -33,14 +33,14 @@ internal static class SubmitNotebook
     )
     {
         if (await intake.Find(id, ct) is not { } book)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (request.Notes != book.Count || request.Last != book.Head || book.Count == 0)
             return Refusal
                 .Of(
                     "notebook-differs",
                     $"手机上有 {request.Notes} 条记录（末条 {request.Last}），服务器上是 {book.Count} 条（末条 {book.Head}）。请先传完再提交。"
                 )
-                .ToProblem(StatusCodes.Status409Conflict);
+                .WithStatus(StatusCodes.Status409Conflict);
         // The receipt is for the chain of notes, in which a remnant has no place.
         var missing = await db.Set<NotebookFile>()
             .Where(file => file.NotebookId == id && file.StoredId == null && file.Remnant == null)
@@ -75,6 +75,6 @@ internal static class SubmitNotebook
                 (await keys.Get(ct)).Sign($"qingjian-receipt\n{id}\n{book.Head}\n{index}\n{at}")
             );
         }
-        return TypedResults.Ok(new Answer(await intake.Of(book, book.CompleteAt is null ? hindrance : null, ct), missing, receipt));
+        return new Answer(await intake.Of(book, book.CompleteAt is null ? hindrance : null, ct), missing, receipt);
     }
 }

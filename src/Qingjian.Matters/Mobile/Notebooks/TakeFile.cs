@@ -24,7 +24,7 @@ internal static class TakeFile
             ? (book, row)
             : null;
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Part(
+    private static async Task<Refusal?> Part(
         string id,
         string file,
         int index,
@@ -36,37 +36,29 @@ internal static class TakeFile
     )
     {
         if (await Find(id, file, db, intake, ct) is not var (book, row) || index < 0 || index >= row.Parts)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (row.StoredId is not null)
-            return TypedResults.NoContent();
+            return null;
         var locked = new byte[Math.Min(request.ContentLength ?? long.MaxValue, PartSize + PhoneSeal.Overhead)];
         var length = await request.Body.ReadAtLeastAsync(locked, locked.Length, throwOnEndOfStream: false, ct);
         using var key = await intake.KeyOf(book, ct);
         if (PhoneSeal.Open(key, locked.AsSpan(0, length), $"{id}:{file}:{index}") is not { } bytes)
-            return Refusal.Of("part-damaged", "文件的这一段在手机里或者途中损坏了，请再传一次。").ToProblem();
+            return Refusal.Of("part-damaged", "文件的这一段在手机里或者途中损坏了，请再传一次。");
         await parts.Put(id + file, index, bytes, ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
     // Asked before the first part and after the last. It runs to its end when the line is cut: a film is not read a second time for that.
-    private static async Task<Results<Ok<Progress>, ProblemHttpResult>> Join(
-        string id,
-        string file,
-        MattersDb db,
-        Intake intake,
-        FileParts parts,
-        FileStore store,
-        MarkedCopies copies,
-        LiveSignals live
-    )
+    [Signals("notebooks")]
+    private static async Task<Outcome<Progress>> Join(string id, string file, MattersDb db, Intake intake, FileParts parts, FileStore store, MarkedCopies copies)
     {
         var ct = CancellationToken.None;
         if (await Find(id, file, db, intake, ct) is not var (book, row))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (row.StoredId is not null)
-            return TypedResults.Ok(new Progress([], row.Sha256));
+            return new Progress([], row.Sha256);
         if (parts.Have(id + file) is var have && have.Count < row.Parts)
-            return TypedResults.Ok(new Progress(have, null));
+            return new Progress(have, null);
 
         var notes = await db.Set<NotebookNote>().Where(each => each.NotebookId == id).OrderBy(each => each.N).Select(each => each.Text).ToListAsync(ct);
         var note = row.Remnant is null
@@ -80,7 +72,7 @@ internal static class TakeFile
         {
             if (why.Code == "file-digest")
                 parts.Forget(id + file);
-            return why.ToProblem();
+            return why;
         }
         (row.StoredId, row.Sha256, row.ReceivedAt) = (stored.Id, note is null ? stored.Sha256 : row.Sha256, db.Now);
         if (!store.Examine(stored).Try(out _, out var closed))
@@ -89,8 +81,7 @@ internal static class TakeFile
             row.ShownId = copy.Id;
         await db.Commit(new AuditRecord("notebook.file", "notebook", id, $"{book.DescribeForInbox().Title} 传来{medium.InChinese()} {stored.Name}"), ct);
         parts.Forget(id + file);
-        live.Raise("notebooks");
-        return TypedResults.Ok(new Progress([], stored.Sha256));
+        return new Progress([], stored.Sha256);
     }
 
     private static string[] Marks(Notebook book, FieldNote note) =>

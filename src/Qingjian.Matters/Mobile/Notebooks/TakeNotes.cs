@@ -35,7 +35,7 @@ internal static class TakeNotes
 
     public static void Map(RouteGroupBuilder books) => books.MapPost("/{id}/notes", Handle).Requires(Permission.RegisterClues).WithSummary("手机上传现场记录的条目");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Answer>> Handle(
         string id,
         Request request,
         MattersDb db,
@@ -45,9 +45,9 @@ internal static class TakeNotes
     )
     {
         if (await intake.Find(id, ct) is not { } book)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (request.Notes.Count > MaxAtOnce)
-            return Refusal.OfField("notes-many", "notes", $"一次最多传 {MaxAtOnce} 条记录，请分批。").ToProblem();
+            return Refusal.OfField("notes-many", "notes", $"一次最多传 {MaxAtOnce} 条记录，请分批。");
         using var key = await intake.KeyOf(book, ct);
         var numbers = request.Notes.Select(note => note.N).ToList();
         var here = await db.Set<NotebookNote>()
@@ -62,7 +62,7 @@ internal static class TakeNotes
             await db.Commit(audit with { Title = $"{book.DescribeForInbox().Title} 传来第 {before + 1} 至 {book.Count} 条记录" }, ct);
             live.Raise("notebooks");
         }
-        return TypedResults.Ok(new Answer(replies, await intake.Of(book, await intake.Arrive(book, ct), ct)));
+        return new Answer(replies, await intake.Of(book, await intake.Arrive(book, ct), ct));
 
         Reply Take(Sent sent)
         {

@@ -16,7 +16,7 @@ internal static class TakeRemnant
     public static void Map(RouteGroupBuilder books) =>
         books.MapPut("/{id}/files/{file}/remnant", Handle).Requires(Permission.RegisterClues).WithSummary("登记手机密钥丢失时残留的文件");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    private static async Task<Refusal?> Handle(
         string id,
         string file,
         Request request,
@@ -26,19 +26,19 @@ internal static class TakeRemnant
     )
     {
         if (await intake.Find(id, ct) is not { } book || !OpenNotebook.IsId(file))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var noted = await Noted.Of(db, book, ct);
         if (noted.Files.ContainsKey(file))
-            return TypedResults.NoContent();
+            return null;
         if (noted.Notes is [.., { Closed: true }] || noted.Files.Count >= MaxFiles)
-            return Refusal.Of("notebook-closed", "这份记录已经结束，不能再加文件。请保留手机里的数据，并联系系统管理员。").ToProblem();
+            return Refusal.Of("notebook-closed", "这份记录已经结束，不能再加文件。请保留手机里的数据，并联系系统管理员。");
         using var key = await intake.KeyOf(book, ct);
         if (
             request.Parts is < 1 or > TakeNotes.MaxParts
             || PhoneSeal.Open(key, request.About, $"{id}:{file}:about") is not { Length: <= LongestAbout } about
             || Remnant.Of(Encoding.UTF8.GetString(about)) is not { } remnant
         )
-            return Refusal.Of("remnant-damaged", "这个文件在手机里损坏了，读不出来。请到相册里找原文件。").ToProblem();
+            return Refusal.Of("remnant-damaged", "这个文件在手机里损坏了，读不出来。请到相册里找原文件。");
         db.Add(
             new NotebookFile
             {
@@ -50,6 +50,6 @@ internal static class TakeRemnant
             }
         );
         await db.Commit(new AuditRecord("notebook.remnant", "notebook", id, $"{book.DescribeForInbox().Title} 报来存到一半的{remnant.Medium.InChinese()}"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -31,14 +31,14 @@ internal sealed class SiteData(ISources sources, ISourceRules rules, IStations s
     public static void Map(RouteGroupBuilder field) =>
         field.MapGet("/outlets/{id}/minute", Minute).Requires(Permission.ReadClues).WithSummary("排放口某一分钟的在线数据，供现场比对");
 
-    private static async Task<Results<Ok<Beside>, ProblemHttpResult>> Minute(
+    private static async Task<Outcome<Beside>> Minute(
         string id,
         string factor,
         DateTimeOffset at,
         ISources sources,
         SiteData data,
         CancellationToken ct
-    ) => await sources.Outlet(id, ct) is null ? Problems.NotFound() : TypedResults.Ok(new Beside(data.At(id, factor, at)));
+    ) => await sources.Outlet(id, ct) is null ? Refusal.NotFound : new Beside(data.At(id, factor, at));
 
     public async Task<IReadOnlyList<Outfall>> Of(string enterpriseId, DateTimeOffset now, CancellationToken ct)
     {

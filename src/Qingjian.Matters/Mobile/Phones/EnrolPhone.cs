@@ -12,7 +12,7 @@ internal static class EnrolPhone
 
     public static void Map(RouteGroupBuilder phones) => phones.MapPost("/", Handle).Requires(Permission.RegisterClues).WithSummary("登记执法手机");
 
-    private static async Task<Results<Ok<Enrolled>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Enrolled>> Handle(
         Request request,
         MattersDb db,
         InstallationKeys keys,
@@ -21,12 +21,12 @@ internal static class EnrolPhone
     )
     {
         if (!db.Caller.May(Permission.Inspect) && !db.Caller.OnlyReports)
-            return Refusal.Of("phone-not-needed", "只有执法人员和网格员登记手机。您的岗位联网使用即可。").ToProblem();
+            return Refusal.Of("phone-not-needed", "只有执法人员和网格员登记手机。您的岗位联网使用即可。");
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         using var key = Phone.KeyOf(request.PublicKey);
         if (key is null)
-            return Refusal.OfField("phone-key", "publicKey", "手机生成的密钥无法识别，请换用系统自带的浏览器再登记。").ToProblem();
+            return Refusal.OfField("phone-key", "publicKey", "手机生成的密钥无法识别，请换用系统自带的浏览器再登记。");
         var installation = await keys.Get(ct);
         var phone = new Phone
         {
@@ -39,6 +39,6 @@ internal static class EnrolPhone
             EnrolledAt = db.Now,
         };
         await workflow.Commit(phone, workflow.BeginCreate(phone, "enrol", "登记手机", ct).AddEvidenceDetail(new { phone.PublicKey }));
-        return TypedResults.Ok(new Enrolled(phone.Id, phone.PersonId, phone.PersonName, installation.ForSealing, installation.ForChecking));
+        return new Enrolled(phone.Id, phone.PersonId, phone.PersonName, installation.ForSealing, installation.ForChecking);
     }
 }

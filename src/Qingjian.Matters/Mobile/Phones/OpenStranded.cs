@@ -17,16 +17,16 @@ internal static class OpenStranded
     public static void Map(RouteGroupBuilder phones) =>
         phones.MapPost("/{id}/stranded", Handle).Requires(Permission.HandleTasks).WithSummary("取回手机密钥丢失时未发出的内容");
 
-    private static async Task<Results<Ok<Opened>, ProblemHttpResult>> Handle(string id, Request request, MattersDb db, InstallationKeys keys, CancellationToken ct)
+    private static async Task<Outcome<Opened>> Handle(string id, Request request, MattersDb db, InstallationKeys keys, CancellationToken ct)
     {
         if (await db.Set<Phone>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } phone || !db.Caller.Is(phone.PersonId))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (phone.State == PhoneState.Lost)
-            return Refusal.Of("phone-lost", "这部手机已经报失。请负责人登记找回，之后自动再试。").ToProblem();
+            return Refusal.Of("phone-lost", "这部手机已经报失。请负责人登记找回，之后自动再试。");
         if (!Waiting.Contains(request.Name) || Open(request, id, await keys.Get(ct)) is not { } text)
-            return Refusal.Of("stranded-unreadable", "旧钥匙加密的这一项打不开。请凭记忆重新登记。").ToProblem();
+            return Refusal.Of("stranded-unreadable", "旧钥匙加密的这一项打不开。请凭记忆重新登记。");
         await db.Commit(new AuditRecord("phone.stranded", "phone", id, $"为{phone.DescribeForInbox().Title}打开旧钥匙加密的待传内容"), ct);
-        return TypedResults.Ok(new Opened(Encoding.UTF8.GetString(text)));
+        return new Opened(Encoding.UTF8.GetString(text));
     }
 
     private static byte[]? Open(Request request, string phoneId, InstallationKeys.Pair installation)

@@ -124,13 +124,13 @@ internal static class ListSightings
         sightings.MapGet("/{id}/material", Read).Requires(Permission.ReadClues).WithSummary("现场发现的照片、笔录和可能是同一处的污染源");
     }
 
-    private static async Task<Results<Ok<Material>, ProblemHttpResult>> Read(string id, MattersDb db, Intake intake, ISources sources, CancellationToken ct)
+    private static async Task<Outcome<Material>> Read(string id, MattersDb db, Intake intake, ISources sources, CancellationToken ct)
     {
         if (
             await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } sighting
             || await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == sighting.NotebookId, ct) is not { } book
         )
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var noted = await Noted.Of(db, book, ct);
         var files = (
             from note in noted.Exhibits
@@ -138,16 +138,14 @@ internal static class ListSightings
             where said?.Left != true
             select (File: noted.Files[note.Exhibit!.FileId], Name: said?.Subject ?? note.Exhibit.Medium.InChinese())
         ).ToList();
-        return TypedResults.Ok(
-            new Material(
+        return new Material(
                 [.. files.Where(each => each.File.StoredId is not null).Select(each => new Shot(each.File.StoredId!, each.File.ShownId, each.Name))],
                 files.Count(each => each.File.StoredId is null),
                 noted.Signatures.Any() && noted.Abandoned is null && db.Caller.HeadsVisits ? noted.Sheet?.Parts ?? [] : [],
                 (await intake.RecordOf(book, ct))?.Id,
                 book.Obstacle,
                 sighting.EnterpriseId is null ? await Alike(sighting, sources, ct) : []
-            )
-        );
+            );
     }
 
     private static async Task<List<Candidate>> Alike(Sighting sighting, ISources sources, CancellationToken ct)

@@ -16,13 +16,13 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
     public static void Map(RouteGroupBuilder conditions)
     {
         conditions
-            .MapPost("/", async Task<Results<Ok<Kept>, ProblemHttpResult>> (ConditionForm form, KeepCondition act, CancellationToken ct) =>
-                (await act.Enter(form, ct)).ToAnswer()
+            .MapPost("/", async Task<Outcome<Kept>> (ConditionForm form, KeepCondition act, CancellationToken ct) =>
+                (await act.Enter(form, ct))
             )
             .Requires(Permission.ManageMonitors)
             .WithSummary("设置报警条件");
         conditions
-            .MapPut("/{id}", async Task<Results<Ok<Kept>, ProblemHttpResult>> (string id, ConditionForm form, KeepCondition act, CancellationToken ct) =>
+            .MapPut("/{id}", async Task<Outcome<Kept>> (string id, ConditionForm form, KeepCondition act, CancellationToken ct) =>
                 await act.Change(id, form, ct)
             )
             .Requires(Permission.ManageMonitors)
@@ -30,7 +30,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
         conditions
             .MapPost(
                 "/{id}/enable",
-                async Task<Results<Ok<Kept>, ProblemHttpResult>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
+                async Task<Outcome<Kept>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
                     await act.Switch(id, request, true, ct)
             )
             .Requires(Permission.ManageMonitors)
@@ -38,7 +38,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
         conditions
             .MapPost(
                 "/{id}/disable",
-                async Task<Results<Ok<Kept>, ProblemHttpResult>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
+                async Task<Outcome<Kept>> (string id, Switching request, KeepCondition act, CancellationToken ct) =>
                     await act.Switch(id, request, false, ct)
             )
             .Requires(Permission.ManageMonitors)
@@ -71,34 +71,34 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
         return new Kept(condition.Id, condition.Version);
     }
 
-    private async Task<Results<Ok<Kept>, ProblemHttpResult>> Change(string id, ConditionForm form, CancellationToken ct)
+    private async Task<Outcome<Kept>> Change(string id, ConditionForm form, CancellationToken ct)
     {
         await using var mine = await turn.Take(db, ct);
         if (await db.Set<AlarmCondition>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } condition)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.ExpectVersion(condition, form.Version);
         if (await ConditionForms.Fault(form, db.Caller.Division, sources, ct) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var before = condition.Wording;
         (condition.Name, condition.Scope, condition.Rule) = (form.Name.Trim(), form.Scope, form.Rule);
         await Commit(condition, before, "alarm.change", $"修改报警条件“{condition.Name}”", form.Reason, ct);
-        return TypedResults.Ok(new Kept(id, condition.Version));
+        return new Kept(id, condition.Version);
     }
 
-    private async Task<Results<Ok<Kept>, ProblemHttpResult>> Switch(string id, Switching request, bool on, CancellationToken ct)
+    private async Task<Outcome<Kept>> Switch(string id, Switching request, bool on, CancellationToken ct)
     {
         await using var mine = await turn.Take(db, ct);
         if (await db.Set<AlarmCondition>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } condition)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.ExpectVersion(condition, request.Version);
         if (request.Reason.Trim().Length is 0 or > 500)
-            return Refusal.OfField("reason-missing", "reason", "请写明原因，不超过500字。").ToProblem();
+            return Refusal.OfField("reason-missing", "reason", "请写明原因，不超过500字。");
         if (condition.Enabled == on)
-            return Refusal.Of("alarm-switched", on ? "这个报警条件已经启用。" : "这个报警条件已经停用。").ToProblem();
+            return Refusal.Of("alarm-switched", on ? "这个报警条件已经启用。" : "这个报警条件已经停用。");
         var before = condition.Wording;
         condition.Enabled = on;
         await Commit(condition, before, on ? "alarm.enable" : "alarm.disable", $"{(on ? "启用" : "停用")}报警条件“{condition.Name}”", request.Reason, ct);
-        return TypedResults.Ok(new Kept(id, condition.Version));
+        return new Kept(id, condition.Version);
     }
 
     private async Task Commit(AlarmCondition condition, AlarmWording? before, string kind, string title, string reason, CancellationToken ct)

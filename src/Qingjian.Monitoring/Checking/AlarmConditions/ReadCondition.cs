@@ -37,18 +37,15 @@ internal static class ReadCondition
         conditions.MapGet("/{id}", Read).Requires(Permission.ReadDuty).WithSummary("报警条件详情");
     }
 
-    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, ISources sources, CancellationToken ct)
+    private static async Task<Outcome<File>> Read([ById<MonitoringDb>] AlarmCondition condition, MonitoringDb db, ISources sources, CancellationToken ct)
     {
-        if (await db.Set<AlarmCondition>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } condition)
-            return Problems.NotFound();
         var changes = await db.Set<AlarmConditionChange>()
             .AsNoTracking()
-            .Where(change => change.ConditionId == id)
+            .Where(change => change.ConditionId == condition.Id)
             .OrderByDescending(change => change.At)
             .ToListAsync(ct);
         var outlets = condition.Scope.OutletIds.Count == 0 ? null : await sources.Outlets([.. condition.Scope.OutletIds], ct);
-        return TypedResults.Ok(
-            new File(
+        return new File(
                 (await ListConditions.Views([condition], db, ct))[0],
                 condition.Scope,
                 condition.Rule,
@@ -65,8 +62,7 @@ internal static class ReadCondition
                         Say(change.After)
                     )),
                 ]
-            )
-        );
+            );
     }
 
     private static string Say(AlarmWording wording) =>

@@ -39,7 +39,7 @@ internal static class TryCondition
             _ => 3660,
         };
 
-    private static async Task<Results<Ok<Asked>, ProblemHttpResult>> Ask(
+    private static async Task<Outcome<Asked>> Ask(
         Request request,
         MonitoringDb db,
         ISources sources,
@@ -50,13 +50,13 @@ internal static class TryCondition
     )
     {
         if (await ConditionForms.Fault(request.Scope, db.Caller.Division, sources, ct) is { } scope)
-            return scope.ToProblem();
+            return scope;
         if (ConditionForms.Fault(request.Rule) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var now = BeijingTime.ClockOf(db.Now);
         var from = request.From is { } day ? day.ToDateTime(TimeOnly.MinValue) : now.AddDays(-UsualDays);
         if (from >= now)
-            return Refusal.OfField("try-from", "from", "起始日不能晚于今天，请选择以前的日期。").ToProblem();
+            return Refusal.OfField("try-from", "from", "起始日不能晚于今天，请选择以前的日期。");
         var shortest = request.Rule.Leaves().Select(leaf => leaf.Period).Distinct().MinBy(period => DaysKept(period, kept.Value));
         var earliest = now.Date.AddDays(-DaysKept(shortest, kept.Value));
         if (from < earliest)
@@ -65,16 +65,15 @@ internal static class TryCondition
                     "try-from",
                     "from",
                     $"条件用到的{ReadSource.WordOf(GatherFeed.KindOf(shortest))}从{earliest:yyyy年M月d日}起才有，请选择这一天或者以后的日期。"
-                )
-                .ToProblem();
+                );
         var trial = new ConditionTrial(NewId.Make(), db.Caller, request.Scope, request.Rule, from, now);
         await trials.Ask(trial, ct);
         await auditTrail.Record(new AuditRecord("alarm.try", "alarm-condition", "try", $"试算报警条件：{from:yyyy-MM-dd HH:mm}起的数据"), ct);
-        return TypedResults.Ok(new Asked(trial.Id));
+        return new Asked(trial.Id);
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Look(string id, MonitoringDb db, ConditionTrials trials, CancellationToken ct) =>
+    private static async Task<Outcome<View>> Look(string id, MonitoringDb db, ConditionTrials trials, CancellationToken ct) =>
         await trials.Find(id, db.Caller.PersonId, ct) is { } view
-            ? TypedResults.Ok(view)
-            : Refusal.Of("trial-gone", "没有这次试算：已经过了一天，或者已经另外试了一次。请再试一次。").ToProblem(StatusCodes.Status404NotFound);
+            ? view
+            : Refusal.Of("trial-gone", "没有这次试算：已经过了一天，或者已经另外试了一次。请再试一次。").WithStatus(StatusCodes.Status404NotFound);
 }

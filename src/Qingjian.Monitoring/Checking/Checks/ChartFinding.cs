@@ -50,10 +50,10 @@ internal sealed class ChartFinding(
         findings
             .MapGet(
                 "/{id}/charts",
-                async Task<Results<Ok<IReadOnlyList<Chart>>, ProblemHttpResult>> (string id, MonitoringDb db, ChartFinding draw, CancellationToken ct) =>
+                async Task<Outcome<IReadOnlyList<Chart>>> (string id, MonitoringDb db, ChartFinding draw, CancellationToken ct) =>
                     await db.Findings.AsNoTracking().FirstOrDefaultAsync(finding => finding.Id == id, ct) is { } finding
-                        ? TypedResults.Ok<IReadOnlyList<Chart>>(await draw.Of(finding, ct))
-                        : Problems.NotFound()
+                        ? await draw.Of(finding, ct)
+                        : Refusal.NotFound
             )
             .Requires(Permission.ReadClues)
             .WithSummary("异常发现的图表");

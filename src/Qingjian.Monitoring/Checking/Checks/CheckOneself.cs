@@ -43,7 +43,7 @@ internal static class CheckOneself
 
     public static void Map(RouteGroupBuilder checks) => checks.MapGet("/self", Handle).Requires(Permission.ReadVerdicts).WithSummary("企业数据自查，不留记录");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Answer>> Handle(
         string outletId,
         DateOnly from,
         DateOnly to,
@@ -56,20 +56,20 @@ internal static class CheckOneself
     )
     {
         if (to < from)
-            return Refusal.OfField("period-reversed", "to", "结束日期早于开始日期，请调换。").ToProblem();
+            return Refusal.OfField("period-reversed", "to", "结束日期早于开始日期，请调换。");
         if (to.DayNumber - from.DayNumber >= MaxDays)
-            return Refusal.OfField("period-too-long", "to", $"一次最多自查{MaxDays}天，请缩短时段。").ToProblem();
+            return Refusal.OfField("period-too-long", "to", $"一次最多自查{MaxDays}天，请缩短时段。");
         if (await sources.DutiesOf(outletId, to, ct) is not { } duties)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (book.PatternsOn(to) is not { } rule)
-            return Refusal.Of("no-check-rule", "没有载入该日期的核查规则，请联系系统管理员。").ToProblem();
+            return Refusal.Of("no-check-rule", "没有载入该日期的核查规则，请联系系统管理员。");
         var now = BeijingTime.ClockOf(db.Now);
         var (start, end) = (from.ToDateTime(TimeOnly.MinValue), to.AddDays(1).ToDateTime(TimeOnly.MinValue));
         // The hour that runs has no mean yet.
         if (end > now)
             end = now.Date.AddHours(now.Hour);
         if (end <= start)
-            return Refusal.OfField("period-future", "from", "这个时段还没有数据，请选择已经过去的日期。").ToProblem();
+            return Refusal.OfField("period-future", "from", "这个时段还没有数据，请选择已经过去的日期。");
         var (gathered, found) = await look.Over(duties, start, end, await CheckHours.StopsOf(db, [outletId], end, ct), rule, ct);
         var today = DateOnly.FromDateTime(now);
         IReadOnlyList<PatternHit> hits = [.. found, .. await balances.Hits(outletId, from, to < today ? to : today.AddDays(-1), ct)];
@@ -79,8 +79,7 @@ internal static class CheckOneself
             hours == 0 ? "这个时段没有收到任何小时数据。"
             : hits.Count == 0 ? $"按{made}项核查检查了{hours}小时的数据，没有发现问题。"
             : $"按{made}项核查检查了{hours}小时的数据，有{hits.Count}项需要说明或者改正。";
-        return TypedResults.Ok(
-            new Answer(
+        return new Answer(
                 $"{duties.Outlet.Code} {duties.Outlet.Name}",
                 duties.Outlet.EnterpriseName,
                 from,
@@ -95,8 +94,7 @@ internal static class CheckOneself
                         .ThenBy(hit => hit.From)
                         .Select(hit => Of(hit, rule.Find(hit.Code)!, db.Caller.KnowsThresholds)),
                 ]
-            )
-        );
+            );
     }
 
     private static Line Of(PatternHit hit, Pattern check, bool figures) =>

@@ -80,10 +80,8 @@ internal static class ReadFinding
 
     public static void Map(RouteGroupBuilder findings) => findings.MapGet("/{id}", Handle).Requires(Permission.ReadClues).WithSummary("异常发现详情");
 
-    private static async Task<Results<Ok<FindingFile>, ProblemHttpResult>> Handle(string id, MonitoringDb db, Rulebook book, CancellationToken ct)
+    private static async Task<Outcome<FindingFile>> Handle([ById<MonitoringDb>] CheckFinding f, MonitoringDb db, Rulebook book, CancellationToken ct)
     {
-        if (await db.Findings.AsNoTracking().FirstOrDefaultAsync(finding => finding.Id == id, ct) is not { } f)
-            return Problems.NotFound();
         var used = LookAgain.RuleOf(f, book) ?? book.PatternsOn(BeijingTime.DayOf(f.ToAt.AddTicks(-1)));
         var check = used?.Find(f.Code);
         // The days that counted when this window ended.
@@ -103,8 +101,7 @@ internal static class ReadFinding
             .Where(each => each.OutletId == f.OutletId && each.FromAt < f.ToAt && each.ToAt > f.FromAt)
             .OrderByDescending(each => each.ToldAt)
             .FirstOrDefaultAsync(ct);
-        return TypedResults.Ok(
-            new FindingFile(
+        return new FindingFile(
                 f.Id,
                 f.Version,
                 f.Code,
@@ -165,7 +162,6 @@ internal static class ReadFinding
                 Innocent = CheckCatalogue.Newest(book, f.Code)?.Innocent ?? [],
                 RuleSince = LookAgain.RuleOf(f, book)?.Rule.InForceFrom,
                 MayReplay = LookAgain.CanReplay(f, book),
-            }
-        );
+            };
     }
 }

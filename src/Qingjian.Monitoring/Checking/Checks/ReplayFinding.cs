@@ -13,18 +13,10 @@ internal static class ReplayFinding
     public static void Map(RouteGroupBuilder findings) =>
         findings.MapGet("/{id}/replay", Handle).Requires(Permission.ReadClues).WithSummary("按原始数据复算异常发现");
 
-    private static async Task<Results<Ok<Replayed>, ProblemHttpResult>> Handle(
-        string id,
-        MonitoringDb db,
-        Rulebook book,
-        IServiceScopeFactory scopes,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Replayed>> Handle([ById<MonitoringDb>] CheckFinding kept, Rulebook book, IServiceScopeFactory scopes, CancellationToken ct)
     {
-        if (await db.Findings.AsNoTracking().FirstOrDefaultAsync(finding => finding.Id == id, ct) is not { } kept)
-            return Problems.NotFound();
         if (!LookAgain.CanReplay(kept, book))
-            return Refusal.Of("no-replay", "只有按小时数据得出、规则版本仍在库中的发现可以复算；请直接查看它的数据。").ToProblem();
+            return Refusal.Of("no-replay", "只有按小时数据得出、规则版本仍在库中的发现可以复算；请直接查看它的数据。");
         await using var system = scopes.AsSystem();
         var hits = await system.ServiceProvider.GetRequiredService<LookAgain>().Hits(kept, LookAgain.RuleOf(kept, book)!, ct);
         var same = hits.Find(hit => Math.Round(hit.Statistic, 4) == kept.Statistic);
@@ -32,6 +24,6 @@ internal static class ReplayFinding
             same is not null ? $"复算结果一致：{same.Say}。"
             : hits.MaxBy(hit => hit.Score) is { } other ? $"复算仍有发现，数字不同：{other.Say}。数据其后有补传、更正，或者发现由几次核查合成的，会有这种差别。"
             : "按现有数据复算，没有这项发现。请查看该时段的数据是否有过补传、更正或者标记。";
-        return TypedResults.Ok(new Replayed(hits.Count > 0, same is not null, sentence));
+        return new Replayed(hits.Count > 0, same is not null, sentence);
     }
 }

@@ -39,7 +39,7 @@ internal static class SetAsideFinding
             .WithSummary("恢复多项已搁置的异常发现");
     }
 
-    private static Task<Results<Ok<DecideEach.Answer>, ProblemHttpResult>> Each(
+    private static Task<Outcome<DecideEach.Answer>> Each(
         Many request,
         bool aside,
         MonitoringDb db,
@@ -55,7 +55,7 @@ internal static class SetAsideFinding
             return null;
         });
 
-    private static async Task<Results<Ok<Changed>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Changed>> Handle(
         string id,
         Request request,
         bool aside,
@@ -65,12 +65,12 @@ internal static class SetAsideFinding
     )
     {
         if (await db.Findings.FirstOrDefaultAsync(finding => finding.Id == id, ct) is not { } finding)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (Fault(finding, request.Reason, aside) is { } why)
-            return why.ToProblem();
+            return why;
         db.ExpectVersion(finding, request.Version);
         await Keep(finding, request.Reason.Trim(), aside, db, live, ct);
-        return TypedResults.Ok(new Changed(finding.Id, finding.Version, finding.SetAsideAt));
+        return new Changed(finding.Id, finding.Version, finding.SetAsideAt);
     }
 
     private static async Task Keep(CheckFinding finding, string reason, bool aside, MonitoringDb db, LiveSignals live, CancellationToken ct)

@@ -24,36 +24,28 @@ internal static class TuneModels
         decimal? Budget = null
     );
 
-    public static async Task<Results<Ok<ProposeDraft.Proposed>, ProblemHttpResult>> Handle(
-        Request request,
-        MonitoringDb db,
-        LawInForce law,
-        Workflow<RuleDraft> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<ProposeDraft.Proposed>> Handle([Validated] Request request, MonitoringDb db, LawInForce law, Workflow<RuleDraft> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var (today, newest) = (db.Today, law.Book.PatternVersions[^1]);
         // Each version gives the whole rule anew, so one that came between two others, or beside a second draft, would be undone unseen.
         if (new[] { today, newest.Rule.InForceFrom }.Max() is var last && request.InForceFrom <= last)
-            return Refusal.OfField("in-force-from", "inForceFrom", $"施行日期要晚于{last:yyyy-MM-dd}，请改正。").ToProblem();
+            return Refusal.OfField("in-force-from", "inForceFrom", $"施行日期要晚于{last:yyyy-MM-dd}，请改正。");
         if (await db.Set<RuleDraft>().AnyAsync(draft => draft.Kind == IClueTrial.Kind && draft.State == DraftState.Draft, ct))
-            return Refusal.Of("tuning-open", "已经有一份调整模型的草案。请法制人员在“规则草案”中施行或者撤回后，再起草下一份。").ToProblem();
+            return Refusal.Of("tuning-open", "已经有一份调整模型的草案。请法制人员在“规则草案”中施行或者撤回后，再起草下一份。");
         if (
             !Budgeted(newest, request).Try(out var budgeted, out var why)
             || !budgeted.Tuned(request.ClueFrom, request.Weights).Try(out var weighed, out why)
             || !OwnThresholds.Set(weighed, request.Thresholds).Try(out var tuned, out why)
         )
-            return why.ToProblem();
+            return why;
         if (string.Join('；', Changes(newest, tuned)) is not { Length: > 0 } changes)
-            return Refusal.Of("tuning-same", "阈值和权重都与现行规则相同，请先调整再起草。").ToProblem();
+            return Refusal.Of("tuning-same", "阈值和权重都与现行规则相同，请先调整再起草。");
         // An earlier tuning may be the copy of an older file, which lacks the newer models.
         var shipped = newest.Shipped ?? newest;
         var text = Written(law.TextOf(shipped.Rule), shipped, tuned, request.InForceFrom, changes);
         if (!ProposeDraft.Read(text, today, law, IClueTrial.Kind).Try(out var head, out why))
-            return why.ToProblem();
-        return TypedResults.Ok(await ProposeDraft.Keep(head, text, $"{changes}。{request.Reason.Trim()}", db, workflow, ct));
+            return why;
+        return await ProposeDraft.Keep(head, text, $"{changes}。{request.Reason.Trim()}", db, workflow, ct);
     }
 
     private static Outcome<PatternRule> Budgeted(PatternRule rule, Request request)

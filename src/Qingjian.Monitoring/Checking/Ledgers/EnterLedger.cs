@@ -48,12 +48,12 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
 
     public static void Map(RouteGroupBuilder ledgers)
     {
-        static async Task<Results<Ok<Entered>, ProblemHttpResult>> Enter(Request request, EnterLedger act, CancellationToken ct) =>
-            (await act.Enter(request, ct)).Try(out var entered, out var why) ? TypedResults.Ok(entered) : why.ToProblem();
-        static async Task<Results<Ok<Entered>, ProblemHttpResult>> Correct(string id, Correction request, EnterLedger act, CancellationToken ct) =>
-            await act.Correct(id, request, ct) is not { } outcome ? Problems.NotFound()
-            : outcome.Try(out var entered, out var why) ? TypedResults.Ok(entered)
-            : why.ToProblem();
+        static async Task<Outcome<Entered>> Enter(Request request, EnterLedger act, CancellationToken ct) =>
+            (await act.Enter(request, ct)).Try(out var entered, out var why) ? entered : why;
+        static async Task<Outcome<Entered>> Correct(string id, Correction request, EnterLedger act, CancellationToken ct) =>
+            await act.Correct(id, request, ct) is not { } outcome ? Refusal.NotFound
+            : outcome.Try(out var entered, out var why) ? entered
+            : why;
         ledgers.MapPost("/", Enter).Requires(Permission.MarkData).WithSummary("填报生产台账");
         ledgers.MapPost("/{id}/correct", Correct).Requires(Permission.MarkData).WithSummary("更正生产台账");
     }

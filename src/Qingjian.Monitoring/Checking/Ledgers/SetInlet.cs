@@ -36,17 +36,17 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
     {
         ledgers.MapGet("/inlets", List).Requires(Permission.ReadReadings).WithSummary("排放口对应的进水口");
         ledgers
-            .MapPost("/inlets", async Task<Results<NoContent, ProblemHttpResult>> (Request request, SetInlet act, CancellationToken ct) => (
+            .MapPost("/inlets", async Task<Refusal?> (Request request, SetInlet act, CancellationToken ct) => (
                     await act.Set(request, ct)
                 ).Try(out _, out var why)
-                    ? TypedResults.NoContent()
-                : why.Code == "outlet-unknown" ? Problems.NotFound()
-                : why.ToProblem())
+                    ? null
+                : why.Code == "outlet-unknown" ? Refusal.NotFound
+                : why)
             .Requires(Permission.EditSources)
             .WithSummary("登记进水口");
     }
 
-    private static async Task<Results<Ok<OutletInlets>, ProblemHttpResult>> List(
+    private static async Task<Outcome<OutletInlets>> List(
         string outletId,
         MonitoringDb db,
         ISources sources,
@@ -55,15 +55,14 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
     )
     {
         if (await sources.Outlet(outletId, ct) is not { } outlet)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var lines = await db.Set<Inlet>()
             .AsNoTracking()
             .Where(each => each.OutletId == outletId)
             .OrderByDescending(each => each.FromOn)
             .ThenByDescending(each => each.SetAt)
             .ToListAsync(ct);
-        return TypedResults.Ok(
-            new OutletInlets(
+        return new OutletInlets(
                 [
                     .. lines.Select(each => new Line(
                         each.Id,
@@ -82,8 +81,7 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
                         .OrderBy(each => each.Mn, StringComparer.Ordinal)
                         .Select(each => new Logger(each.Mn, each.Name)),
                 ]
-            )
-        );
+            );
     }
 
     public async Task<Outcome<string>> Set(Request request, CancellationToken ct)

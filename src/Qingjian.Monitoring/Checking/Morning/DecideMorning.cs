@@ -53,7 +53,7 @@ internal sealed class DecideMorning(
             .WithSummary("撤回“属正常”的结论");
     }
 
-    private async Task<Results<Ok<DecideEach.Answer>, ProblemHttpResult>> Each<T>(
+    private async Task<Outcome<DecideEach.Answer>> Each<T>(
         T request,
         IReadOnlyList<string> keys,
         Func<T, GatheredMatter, SourceOutlet, CancellationToken, Task<Refusal?>> take,
@@ -62,11 +62,11 @@ internal sealed class DecideMorning(
         where T : class
     {
         if (FormFields.Validate(request, db.Today) is { } unfit)
-            return unfit.ToProblem();
+            return unfit;
         var (today, stored) = await MorningDay.Of(db, await gather.Of(null, ct), ct);
         var result = await DecideEach.Of(keys, Decide);
-        if (withoutAccount.Count > 0 && result.Result is Ok<DecideEach.Answer> { Value: { } answer })
-            return TypedResults.Ok(answer with { Note = $"{string.Join('、', withoutAccount)}的负责人没有账号，请电话通知，并为其开通账号。" });
+        if (withoutAccount.Count > 0 && result is DecideEach.Answer answer)
+            return answer with { Note = $"{string.Join('、', withoutAccount)}的负责人没有账号，请电话通知，并为其开通账号。" };
         return result;
 
         async Task<Refusal?> Decide(string key)

@@ -18,10 +18,10 @@ internal static class ReadMatterHistory
         IReadOnlyList<Decision> Decisions
     );
 
-    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(string id, MonitoringDb db, Rulebook book, CancellationToken ct)
+    public static async Task<Outcome<Answer>> Handle(string id, MonitoringDb db, Rulebook book, CancellationToken ct)
     {
         if (await db.Findings.AsNoTracking().FirstOrDefaultAsync(f => f.Id == id, ct) is not { } finding || book.PatternsOn(db.Today) is not { } rule)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var (since, until) = (finding.FromAt.AddDays(-GatherMorning.RecurrenceDays), finding.ToAt.AddDays(GatherMorning.RecurrenceDays));
         var (outlet, cause) = (finding.OutletId, rule.CauseOf(finding.Code).Code);
         var around = await db.Findings.AsNoTracking().Where(f => f.OutletId == outlet && f.ToAt > since && f.FromAt < until).ToListAsync(ct);
@@ -33,14 +33,12 @@ internal static class ReadMatterHistory
             .OrderByDescending(s => s.DecidedAt)
             .Select(s => new Decision(s.DecidedAt, s.DecidedBy, s.LastDay, s.Reason, s.EndedAt))
             .ToListAsync(ct);
-        return TypedResults.Ok(
-            new Answer(
+        return new Answer(
                 outlet,
                 GatherMorning.RecurrenceDays,
                 [.. found.OrderBy(f => f.FromAt).Select(f => new MorningHit(f.Id, f.Factor, f.FromAt, f.ToAt))],
                 [.. questions.Where(q => q.AskedAt < until).OrderByDescending(q => q.AskedAt)],
                 decisions
-            )
-        );
+            );
     }
 }

@@ -141,7 +141,7 @@ internal static class AmountSeries
         ];
     }
 
-    private static async Task<Results<Ok<Hours>, ProblemHttpResult>> OfDay(
+    private static async Task<Outcome<Hours>> OfDay(
         string outletId,
         string factor,
         DateOnly day,
@@ -152,7 +152,7 @@ internal static class AmountSeries
     )
     {
         if (await sources.Outlet(outletId, ct) is not { } outlet)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var passed = await PassedChecks.Of(db, outletId, ct);
         var from = PassedChecks.HistoryFrom(CaptureRate.QuarterOf(day.ToDateTime(TimeOnly.MinValue)), passed);
         var end = CaptureRate.QuarterOf(day.ToDateTime(TimeOnly.MinValue)).AddMonths(3);
@@ -165,7 +165,7 @@ internal static class AmountSeries
             .OrderBy(row => row.Day)
             .ToListAsync(ct);
         if (rows.Find(row => row.Factor == factor && row.Day == day) is not { } mine)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var basis = await db.Set<FlowBasis>()
             .AsNoTracking()
             .Where(each => each.OutletId == outletId && each.SupersededAt == null && each.FromOn <= day)
@@ -182,8 +182,7 @@ internal static class AmountSeries
                     return new HourLine(BeijingTime.InstantOf(start), item.State, item.Amount, standIn?.Amount, standIn?.Because);
                 }
             );
-        return TypedResults.Ok(
-            new Hours(
+        return new Hours(
                 outletId,
                 $"{outlet.Code} {outlet.Name}",
                 outlet.EnterpriseName,
@@ -197,8 +196,7 @@ internal static class AmountSeries
                 mine.Why,
                 mine.CountedAt,
                 outlet.Medium == Medium.Air ? new FlowVolumes(basis, new Dictionary<string, string>()).Word : null
-            )
-        );
+            );
 
         List<(DateOnly, IReadOnlyList<HourItem>)> Of(string code) => [.. rows.Where(row => row.Factor == code).Select(row => (row.Day, row.Items()))];
     }

@@ -58,22 +58,15 @@ internal static class SetFlowBasis
             )),
         ]);
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
-        Request request,
-        MonitoringDb db,
-        ISources sources,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("amounts", "inbox")]
+    private static async Task<Refusal?> Handle(Request request, MonitoringDb db, ISources sources, CancellationToken ct)
     {
         if (await sources.Outlet(request.OutletId, ct) is not { } outlet)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (Fault(request, outlet, db.Today) is { } fault)
-            return fault.ToProblem();
+            return fault;
         await Record(request, outlet, db, ct);
-        live.Raise("amounts");
-        live.Raise("inbox");
-        return TypedResults.NoContent();
+        return null;
     }
 
     /// <summary>Stores a request that has no fault.</summary>

@@ -62,7 +62,7 @@ internal static class ShowMeans
         means.MapGet("/history", History).Requires(Permission.ReadReadings).WithSummary("一个计算均值的历次结果");
     }
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Answer>> Handle(
         string outlet,
         Word<PeriodKind> kind,
         DateTimeOffset from,
@@ -78,19 +78,18 @@ internal static class ShowMeans
     )
     {
         if (kind.Value is not (PeriodKind.Minute or PeriodKind.Hour or PeriodKind.Day))
-            return Refusal.OfField("mean-kind", "kind", "计算值只有分钟、小时、日三种，请换一个周期。").ToProblem();
+            return Refusal.OfField("mean-kind", "kind", "计算值只有分钟、小时、日三种，请换一个周期。");
         if (from >= to)
-            return Refusal.OfField("period-reversed", "from", "开始时间应早于结束时间，请调换。").ToProblem();
+            return Refusal.OfField("period-reversed", "from", "开始时间应早于结束时间，请调换。");
         if (await sources.DutiesOf(outlet, BeijingTime.DayOf(to.AddTicks(-1)), ct) is not { } duty)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (book.MeansOn(duty.Outlet.Medium, duty.Day) is not { } rule)
-            return Refusal.Of("mean-rule", "该日期没有均值计算规则。").ToProblem();
+            return Refusal.Of("mean-rule", "该日期没有均值计算规则。");
         var points =
             kind.Value == PeriodKind.Minute
                 ? Minutes(duty, from, to, rule, gather, shorter)
                 : await Days(duty, kind, from, to, rule, sources, db, measure, judge, ct);
-        return TypedResults.Ok(
-            new Answer(
+        return new Answer(
                 kind,
                 kind.Value switch
                 {
@@ -108,8 +107,7 @@ internal static class ShowMeans
                         points.GetValueOrDefault(factor.Code) ?? []
                     )),
                 ]
-            )
-        );
+            );
     }
 
     // At most a day: instants are many and kept for half a year only.

@@ -74,7 +74,7 @@ internal static class GapCalendar
         transmission.MapGet("/counts", Counts).Requires(Permission.ReadReadings).WithSummary("一个排放口一天的传输率的历次计算");
     }
 
-    private static async Task<Results<Ok<Calendar>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Calendar>> Handle(
         string outletId,
         DateOnly month,
         MonitoringDb db,
@@ -86,7 +86,7 @@ internal static class GapCalendar
     )
     {
         if (await sources.Outlet(outletId, ct) is not { } outlet)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var first = new DateOnly(month.Year, month.Month, 1);
         var today = db.Today;
         var end = first.AddMonths(1).AddDays(-1) < today ? first.AddMonths(1).AddDays(-1) : today;
@@ -130,8 +130,7 @@ internal static class GapCalendar
             }
         }
         var codes = days.SelectMany(day => day.Letters.Keys).Distinct().Order(StringComparer.Ordinal).ToList();
-        return TypedResults.Ok(
-            new Calendar(
+        return new Calendar(
                 outletId,
                 $"{outlet.Code} {outlet.Name}",
                 outlet.EnterpriseId,
@@ -141,11 +140,10 @@ internal static class GapCalendar
                 [.. codes.Select(code => new FactorChoice(code, book.FactorOn(code, end)?.Name ?? code))],
                 days,
                 [.. DueCell.All.OrderBy(cell => cell.State).ThenBy(cell => cell.Letter).Select(cell => new Word(cell.Letter.ToString(), cell.State, cell.Word))]
-            )
-        );
+            );
     }
 
-    private static async Task<Results<Ok<HourView>, ProblemHttpResult>> Hour(
+    private static async Task<Outcome<HourView>> Hour(
         string outletId,
         DateTimeOffset at,
         MonitoringDb db,
@@ -161,7 +159,7 @@ internal static class GapCalendar
         var clock = BeijingTime.ClockOf(at);
         (clock, var day) = (clock.Date.AddHours(clock.Hour), DateOnly.FromDateTime(clock));
         if (await sources.DutiesOf(outletId, day, ct) is not { } duties)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var letters = await db
             .DayTransmissions.AsNoTracking()
             .FirstOrDefaultAsync(row => row.OutletId == outletId && row.Day == day && row.SupersededAt == null, ct)
@@ -199,19 +197,17 @@ internal static class GapCalendar
             cells.Exists(cell => cell.State == DueState.Missing) ? await explain.Of(outletId, clock, 1, ct)
             : cells.Exists(cell => cell.State == DueState.Outage) ? await explain.OfExcused(clock, ct)
             : null;
-        return TypedResults.Ok(
-            new HourView(
+        return new HourView(
                 BeijingTime.InstantOf(clock),
                 cells,
                 cause?.Code,
                 cause?.Text,
                 stations.Count > 0 ? stations[0].MonitorId : null,
                 stations.Count > 0 ? stations[0].Name : null
-            )
-        );
+            );
     }
 
-    private static async Task<Results<Ok<IReadOnlyList<CountLine>>, ProblemHttpResult>> Counts(
+    private static async Task<Outcome<IReadOnlyList<CountLine>>> Counts(
         string outletId,
         DateOnly day,
         MonitoringDb db,
@@ -220,14 +216,14 @@ internal static class GapCalendar
     )
     {
         if (await sources.Outlet(outletId, ct) is null)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var rows = await db
             .DayTransmissions.AsNoTracking()
             .Where(row => row.OutletId == outletId && row.Day == day)
             .OrderByDescending(row => row.CountedAt)
             .ToListAsync(ct);
-        return TypedResults.Ok<IReadOnlyList<CountLine>>([
+        return (IReadOnlyList<CountLine>)[
             .. rows.Select(row => new CountLine(row.CountedAt, row.Why, row.Due, row.Received, row.Valid, row.SupersededAt)),
-        ]);
+        ];
     }
 }

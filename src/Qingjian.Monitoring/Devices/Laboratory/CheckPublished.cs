@@ -22,28 +22,21 @@ internal static class CheckPublished
 
     public static string Words(PublishedValue line) => $"{line.Outlet} {line.FactorName} {line.Day:yyyy-MM-dd} {line.Value}";
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
-        string id,
-        Request request,
-        MonitoringDb db,
-        ISources sources,
-        FactorWords words,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("manual-results")]
+    private static async Task<Refusal?> Handle(string id, Request request, MonitoringDb db, ISources sources, FactorWords words, CancellationToken ct)
     {
         if (await sources.Enterprise(id, ct) is not { } firm)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (FormFields.Validate(request, db.Today) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (request.Year < 2000 || request.Year > request.CheckedOn.Year)
-            return Refusal.OfField("published-year", "checkedOn", "核对日期不能早于所核对的年度。").ToProblem();
+            return Refusal.OfField("published-year", "checkedOn", "核对日期不能早于所核对的年度。");
         var (outlets, lines) = (await sources.OutletsOf(id, ct), new List<PublishedValue>());
         foreach (var (at, typed) in (request.Lines ?? "").Split('\n').Index().Where(each => !string.IsNullOrWhiteSpace(each.Item)))
             if (Read(typed, request, outlets, words).Try(out var line, out var why))
                 lines.Add(line);
             else
-                return Refusal.OfField("published-line", "lines", $"第{at + 1}行：{why.Message}").ToProblem();
+                return Refusal.OfField("published-line", "lines", $"第{at + 1}行：{why.Message}");
         var check = await db.Set<PublicationCheck>().SingleOrDefaultAsync(each => each.EnterpriseId == id && each.Year == request.Year, ct);
         if (check is null)
             db.Add(
@@ -61,8 +54,7 @@ internal static class CheckPublished
         (check.Address, check.CheckedOn, check.CheckedBy, check.Lines) = (request.Address.Trim(), request.CheckedOn, db.Caller.Name, lines);
         var title = $"核对{firm.Name}{request.Year}年自行监测的公开情况：公开{lines.Count}项";
         await db.Commit(new AuditRecord("self-monitoring.check", "source", id, title) { Reason = struck.Length == 0 ? null : $"更正或者去掉：{struck}" }, ct);
-        live.Raise("manual-results");
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Outcome<PublishedValue> Read(string typed, Request request, IReadOnlyList<SourceOutlet> outlets, FactorWords words)

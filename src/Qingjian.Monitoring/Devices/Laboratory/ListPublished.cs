@@ -134,10 +134,10 @@ internal static class ListPublished
         }
     }
 
-    private static async Task<Results<Ok<Sheet>, ProblemHttpResult>> SheetOf(string id, int? year, MonitoringDb db, ISources sources, CancellationToken ct)
+    private static async Task<Outcome<Sheet>> SheetOf(string id, int? year, MonitoringDb db, ISources sources, CancellationToken ct)
     {
         if (await sources.Enterprise(id, ct) is null)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var asked = Math.Clamp(year ?? db.Today.Year, 2000, db.Today.Year);
         var check = await db.Set<PublicationCheck>().AsNoTracking().SingleOrDefaultAsync(each => each.EnterpriseId == id && each.Year == asked, ct);
         var measured =
@@ -145,7 +145,7 @@ internal static class ListPublished
             orderby result.SampledAt, result.OutletName, result.Factor
             let day = BeijingTime.DayOf(result.SampledAt)
             select new PublishedValue(ComparePublished.OutletOf(result), result.Factor, result.FactorName, day, Written(result));
-        return TypedResults.Ok(new Sheet(check?.Address ?? "", Text(check?.Lines ?? []), Text(measured), check?.CheckedBy ?? "", check?.Version ?? 0));
+        return new Sheet(check?.Address ?? "", Text(check?.Lines ?? []), Text(measured), check?.CheckedBy ?? "", check?.Version ?? 0);
 
         static string Text(IEnumerable<PublishedValue> lines) => string.Join('\n', lines.Select(CheckPublished.Words));
 

@@ -8,8 +8,8 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
     public static void Map(RouteGroupBuilder meters)
     {
         meters
-            .MapPost("/linkages", async Task<Results<Ok<string>, ProblemHttpResult>> (LinkageForm form, LinkMeters act, CancellationToken ct) =>
-                (await act.Enter(form, ct)).ToAnswer()
+            .MapPost("/linkages", async Task<Outcome<string>> (LinkageForm form, LinkMeters act, CancellationToken ct) =>
+                (await act.Enter(form, ct))
             )
             .Requires(Permission.EditSources)
             .WithSummary("新建产污与治污的用电关联规则");
@@ -44,19 +44,14 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
         return linkage.Id;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Change(
-        string id,
-        LinkageForm form,
-        MonitoringDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("meters")]
+    private static async Task<Refusal?> Change(string id, LinkageForm form, MonitoringDb db, CancellationToken ct)
     {
         if (await db.Set<MeterLinkage>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, ct) is not { } linkage)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.ExpectVersion(linkage, form.Version);
         if (MeterForms.Fault(form with { EnterpriseId = linkage.EnterpriseId! }, await Meters(db, linkage.EnterpriseId!, ct)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         (linkage.Name, linkage.Production, linkage.Treatment, linkage.Relation, linkage.LeadMinutes, linkage.LagMinutes) = (
             form.Name.Trim(),
             form.Production,
@@ -66,30 +61,23 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
             form.LagMinutes
         );
         await db.Commit(new AuditRecord("linkage.change", "linkage", id, $"修改联动关系：{linkage.EnterpriseName} {linkage.Name}").AddEvidence("config", linkage), ct);
-        live.Raise("meters");
-        return TypedResults.NoContent();
+        return null;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Retire(
-        string id,
-        RegisterMeter.Ending request,
-        MonitoringDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("meters")]
+    private static async Task<Refusal?> Retire(string id, RegisterMeter.Ending request, MonitoringDb db, CancellationToken ct)
     {
         if (await db.Set<MeterLinkage>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, ct) is not { } linkage)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.ExpectVersion(linkage, request.Version);
         if (string.IsNullOrWhiteSpace(request.Reason))
-            return Refusal.OfField("reason-missing", "reason", "请写明停用的原因。").ToProblem();
+            return Refusal.OfField("reason-missing", "reason", "请写明停用的原因。");
         linkage.RetiredAt = db.Now;
         await db.Commit(
             new AuditRecord("linkage.retire", "linkage", id, $"停用联动关系：{linkage.EnterpriseName} {linkage.Name}") { Reason = request.Reason.Trim() },
             ct
         );
-        live.Raise("meters");
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Task<List<MeterPoint>> Meters(MonitoringDb db, string enterprise, CancellationToken ct) =>

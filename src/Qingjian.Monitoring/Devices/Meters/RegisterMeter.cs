@@ -10,8 +10,8 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
     public static void Map(RouteGroupBuilder meters)
     {
         meters
-            .MapPost("/", async Task<Results<Ok<string>, ProblemHttpResult>> (MeterForm form, RegisterMeter act, CancellationToken ct) =>
-                (await act.Enter(form, ct)).ToAnswer()
+            .MapPost("/", async Task<Outcome<string>> (MeterForm form, RegisterMeter act, CancellationToken ct) =>
+                (await act.Enter(form, ct))
             )
             .Requires(Permission.EditSources)
             .WithSummary("登记用电监测点");
@@ -52,27 +52,20 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
         return meter.Id;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Change(
-        string id,
-        MeterForm form,
-        MonitoringDb db,
-        ISources sources,
-        IStations stations,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("meters")]
+    private static async Task<Refusal?> Change(string id, MeterForm form, MonitoringDb db, ISources sources, IStations stations, CancellationToken ct)
     {
         if (await db.Set<MeterPoint>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, ct) is not { } meter)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.ExpectVersion(meter, form.Version);
         var others = await db.Set<MeterPoint>()
             .AsNoTracking()
             .Where(each => each.EnterpriseId == meter.EnterpriseId && each.Id != id && each.RetiredAt == null)
             .ToListAsync(ct);
         if (MeterForms.Fault(form with { EnterpriseId = meter.EnterpriseId! }, stations.Find(form.Mn), others) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (await OutletFault(form.OutletId, meter.EnterpriseId!, sources, ct) is { } foreign)
-            return foreign.ToProblem();
+            return foreign;
         (meter.Name, meter.RatedKw, meter.CtRatio, meter.Mn, meter.Code, meter.OffShare, meter.IdleShare, meter.OutletId) = (
             form.Name.Trim(),
             form.RatedKw,
@@ -84,8 +77,7 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
             form.OutletId
         );
         await db.Commit(new AuditRecord("meter.change", "meter", id, $"修改用电监控点：{meter.EnterpriseName} {meter.Name}").AddEvidence("config", meter), ct);
-        live.Raise("meters");
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static async Task<Refusal?> OutletFault(string? outlet, string enterprise, ISources sources, CancellationToken ct) =>
@@ -93,29 +85,23 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
             ? null
             : Refusal.OfField("meter-outlet", "outletId", "该企业没有这个排放口，请从列表中选择。");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Retire(
-        string id,
-        Ending request,
-        MonitoringDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("meters")]
+    private static async Task<Refusal?> Retire(string id, Ending request, MonitoringDb db, CancellationToken ct)
     {
         if (await db.Set<MeterPoint>().FirstOrDefaultAsync(each => each.Id == id && each.RetiredAt == null, ct) is not { } meter)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.ExpectVersion(meter, request.Version);
         if (string.IsNullOrWhiteSpace(request.Reason))
-            return Refusal.OfField("reason-missing", "reason", "请写明停用的原因，例如设备已拆除。").ToProblem();
+            return Refusal.OfField("reason-missing", "reason", "请写明停用的原因，例如设备已拆除。");
         if (
             (
                 await db.Set<MeterLinkage>().AsNoTracking().Where(each => each.EnterpriseId == meter.EnterpriseId && each.RetiredAt == null).ToListAsync(ct)
             ).Find(each => each.Production.Contains(id) || each.Treatment.Contains(id)) is
             { } used
         )
-            return Refusal.Of("meter-linked", $"联动关系“{used.Name}”还在用这台设备，请先修改或者停用该联动关系。").ToProblem(StatusCodes.Status409Conflict);
+            return Refusal.Of("meter-linked", $"联动关系“{used.Name}”还在用这台设备，请先修改或者停用该联动关系。").WithStatus(StatusCodes.Status409Conflict);
         meter.RetiredAt = db.Now;
         await db.Commit(new AuditRecord("meter.retire", "meter", id, $"停用用电监控点：{meter.EnterpriseName} {meter.Name}") { Reason = request.Reason.Trim() }, ct);
-        live.Raise("meters");
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -42,7 +42,7 @@ internal static class ShowPlant
 
     /// <param name="enterpriseId">The enterprise.</param>
     /// <param name="day">Beijing day; without it the last 24 hours.</param>
-    private static async Task<Results<Ok<Plant>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Plant>> Handle(
         string enterpriseId,
         MonitoringDb db,
         MeterPower power,
@@ -58,15 +58,15 @@ internal static class ShowPlant
             .ThenBy(m => m.Name)
             .ToListAsync(ct);
         if (meters.Count == 0)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var now = db.Now;
         var from = day is { } asked ? BeijingTime.StartOf(asked) : now.AddDays(-1);
         var until = day is null || from.AddDays(1) > now ? now : from.AddDays(1);
         if (from >= now)
-            return Refusal.OfField("day-ahead", "day", "这一天还没有到，请选择今天或者以前的日期。").ToProblem();
+            return Refusal.OfField("day-ahead", "day", "这一天还没有到，请选择今天或者以前的日期。");
         var on = BeijingTime.DayOf(until.AddTicks(-1));
         if (book.ElectricityOn(on) is not { } rule)
-            return Refusal.Of("no-rule-on-day", $"{on:yyyy-MM-dd}没有施行中的用电监控设置，请另选日期。").ToProblem();
+            return Refusal.Of("no-rule-on-day", $"{on:yyyy-MM-dd}没有施行中的用电监控设置，请另选日期。");
         var read = power.Of(meters, from, until, rule);
         var rows = ListMeters.Live(meters, now, power, book, db.Caller);
         var views = meters
@@ -95,8 +95,7 @@ internal static class ShowPlant
             .Where(each => each.EnterpriseId == enterpriseId && each.WithdrawnAt == null && each.FromAt < until && each.ToAt > from)
             .OrderByDescending(each => each.FromAt)
             .ToListAsync(ct);
-        return TypedResults.Ok(
-            new Plant(
+        return new Plant(
                 enterpriseId,
                 meters[0].EnterpriseName,
                 on,
@@ -117,8 +116,7 @@ internal static class ShowPlant
                 ],
                 [.. violations.Select(ListViolations.View)],
                 await Days(enterpriseId, meters, on, db, ct)
-            )
-        );
+            );
     }
 
     private static async Task<IReadOnlyList<DayView>> Days(string enterpriseId, List<MeterPoint> meters, DateOnly last, MonitoringDb db, CancellationToken ct)

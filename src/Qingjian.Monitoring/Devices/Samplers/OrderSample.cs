@@ -12,7 +12,7 @@ internal static class OrderSample
 
     public static void Map(RouteGroupBuilder samplers) => samplers.MapPost("/{id}/order", Handle).Requires(Permission.CheckOrders).WithSummary("指令采样器留样");
 
-    private static async Task<Results<Ok<string>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<string>> Handle(
         string id,
         Request request,
         MonitoringDb db,
@@ -23,11 +23,11 @@ internal static class OrderSample
     )
     {
         if (await db.Set<Sampler>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } sampler)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (string.IsNullOrWhiteSpace(request.Reason))
-            return Refusal.OfField("reason-missing", "reason", "请写明留样的原因。").ToProblem();
+            return Refusal.OfField("reason-missing", "reason", "请写明留样的原因。");
         if (await guard.Against(sampler, ct) is { } refused)
-            return refused.ToProblem(StatusCodes.Status409Conflict);
+            return refused.WithStatus(StatusCodes.Status409Conflict);
         var task = new SampleTask
         {
             Id = NewId.Make(),
@@ -58,7 +58,7 @@ internal static class OrderSample
             ct
         );
         live.Raise("samplers");
-        return TypedResults.Ok(task.Id);
+        return task.Id;
     }
 }
 

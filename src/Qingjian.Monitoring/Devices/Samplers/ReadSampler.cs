@@ -60,19 +60,17 @@ internal static class ReadSampler
         samplers.MapGet("/samples/of-verdict/{verdict}", OfVerdict).Requires(Permission.ReadVerdicts).WithSummary("一次超标判定的留样");
     }
 
-    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, FileStore files, Workflow<Sample> workflow, CancellationToken ct)
+    private static async Task<Outcome<File>> Read([ById<MonitoringDb>] Sampler sampler, MonitoringDb db, FileStore files, Workflow<Sample> workflow, CancellationToken ct)
     {
-        if (await db.Set<Sampler>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } sampler)
-            return Problems.NotFound();
         var samples = await db.Set<Sample>()
             .AsNoTracking()
-            .Where(each => each.SamplerId == id)
+            .Where(each => each.SamplerId == sampler.Id)
             .OrderByDescending(each => each.SampledAt)
             .Take(100)
             .ToListAsync(ct);
         var tasks = await db.Set<SampleTask>()
             .AsNoTracking()
-            .Where(each => each.SamplerId == id)
+            .Where(each => each.SamplerId == sampler.Id)
             .OrderByDescending(each => each.RequestedAt)
             .Take(50)
             .ToListAsync(ct);
@@ -80,8 +78,7 @@ internal static class ReadSampler
             .Where(each => each.State is SampleState.Full or SampleState.Expired)
             .GroupBy(each => each.VaseNo)
             .ToDictionary(group => group.Key, group => group.First());
-        return TypedResults.Ok(
-            new File(
+        return new File(
                 (await ListSamplers.Views([sampler], db, ct))[0],
                 [
                     .. Enumerable
@@ -104,8 +101,7 @@ internal static class ReadSampler
                     task.EndedAt,
                     task.Outcome
                 ))
-            )
-        );
+            );
     }
 
     private static async Task<Ok<IReadOnlyList<SampleView>>> OfVerdict(

@@ -12,13 +12,13 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
     /// <param name="VolumeMl">Of one bottle, 50 to 5000.</param>
     /// <param name="Automatic">Whether a verdict fills a bottle by itself.</param>
     /// <param name="Version">Version the page showed; 0 for a new one.</param>
-    internal sealed record Form(string OutletId, string Mn, string Name, int Bottles, int VolumeMl, bool Automatic, long Version = 0);
+    internal sealed record Form(string OutletId, string Mn, string Name, int Bottles, int VolumeMl, bool Automatic, long Version = 0) : IRequest;
 
     public static void Map(RouteGroupBuilder samplers)
     {
         samplers
-            .MapPost("/", async Task<Results<Ok<string>, ProblemHttpResult>> (Form form, RegisterSampler act, CancellationToken ct) =>
-                (await act.Enter(form, ct)).ToAnswer()
+            .MapPost("/", async Task<Outcome<string>> (Form form, RegisterSampler act, CancellationToken ct) =>
+                (await act.Enter(form, ct))
             )
             .Requires(Permission.EditSources)
             .WithSummary("登记自动采样器");
@@ -69,19 +69,16 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
         return form.VolumeMl is < 50 or > 5000 ? Refusal.OfField("sampler-volume", "volumeMl", "每瓶容量在50至5000毫升之间。") : null;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Change(string id, Form form, MonitoringDb db, LiveSignals live, CancellationToken ct)
+    [Signals("samplers")]
+    private static async Task<Refusal?> Change([ById<MonitoringDb>(ChecksVersion = true)] Sampler sampler, Form form, MonitoringDb db, CancellationToken ct)
     {
-        if (await db.Set<Sampler>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } sampler)
-            return Problems.NotFound();
-        db.ExpectVersion(sampler, form.Version);
         if (Fault(form) is { } fault)
-            return fault.ToProblem();
+            return fault;
         (sampler.Name, sampler.Bottles, sampler.VolumeMl, sampler.Automatic) = (form.Name.Trim(), form.Bottles, form.VolumeMl, form.Automatic);
         await db.Commit(
-            new AuditRecord("sampler.change", "sampler", id, $"修改自动采样器：{sampler.EnterpriseName} {sampler.OutletName}").AddEvidence("config", sampler),
+            new AuditRecord("sampler.change", "sampler", sampler.Id, $"修改自动采样器：{sampler.EnterpriseName} {sampler.OutletName}").AddEvidence("config", sampler),
             ct
         );
-        live.Raise("samplers");
-        return TypedResults.NoContent();
+        return null;
     }
 }

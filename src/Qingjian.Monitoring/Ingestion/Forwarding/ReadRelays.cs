@@ -71,26 +71,22 @@ internal static class ReadRelays
         return TypedResults.Ok(new Overview(Networks.Split(options.Value.Networks), [.. uploads], cards));
     }
 
-    public static async Task<Results<Ok<Queue>, ProblemHttpResult>> One(string id, MonitoringDb db, PacketScan scan, IStations stations, CancellationToken ct)
+    public static async Task<Outcome<Queue>> One([ById<MonitoringDb>] Relay relay, MonitoringDb db, PacketScan scan, IStations stations, CancellationToken ct)
     {
-        if (await db.Set<Relay>().AsNoTracking().FirstOrDefaultAsync(row => row.Id == id, ct) is not { } relay)
-            return Problems.NotFound();
         var held = await db.Set<RelayPacket>()
-            .Where(row => row.RelayId == id)
+            .Where(row => row.RelayId == relay.Id)
             .GroupBy(row => row.Mn)
             .Select(monitor => new { Mn = monitor.Key, Packets = monitor.Count() })
             .OrderByDescending(monitor => monitor.Packets)
             .Take(MaxShown)
             .ToListAsync(ct);
-        var faults = db.Set<RelayFault>().Where(row => row.RelayId == id).OrderByDescending(row => row.At);
-        return TypedResults.Ok(
-            new Queue(
+        var faults = db.Set<RelayFault>().Where(row => row.RelayId == relay.Id).OrderByDescending(row => row.At);
+        return new Queue(
                 await FiguresOf(relay, db, scan, stations, ct),
                 await ResendSpan.IsGoingOn(relay, db, ct) ? relay.Errand : null,
                 held.ConvertAll(each => new Held(each.Mn, stations.Find(each.Mn) is { } known ? $"{known.EnterpriseName} {known.Name}" : "", each.Packets)),
                 await faults.Select(row => new Trouble(row.At, row.Words, row.Times)).ToListAsync(ct)
-            )
-        );
+            );
     }
 
     public static async Task<Figures> FiguresOf(Relay relay, MonitoringDb db, PacketScan scan, IStations stations, CancellationToken ct)

@@ -5,7 +5,7 @@ internal static class SetUpRelay
 {
     internal sealed record Made(string Id);
 
-    public static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Made>> Handle(
         RelayTerms terms,
         CheckTerms check,
         PacketScan scan,
@@ -22,7 +22,7 @@ internal static class SetUpRelay
             CreatedAt = db.Now,
         };
         if (check.Apply(terms, relay) is { } why)
-            return why.ToProblem();
+            return why;
         db.Add(
             new RelayProgress
             {
@@ -33,6 +33,6 @@ internal static class SetUpRelay
             }
         );
         await workflow.Commit(relay, workflow.BeginCreate(relay, "set-up", $"开始向{relay.Name}（{relay.Address}:{relay.Port}）转发", ct).AddEvidenceDetail(terms));
-        return TypedResults.Ok(new Made(relay.Id));
+        return new Made(relay.Id);
     }
 }

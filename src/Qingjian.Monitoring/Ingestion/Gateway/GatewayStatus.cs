@@ -28,7 +28,7 @@ internal static class GatewayStatus
     internal sealed record Reason(string Code, string Text, long Times);
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGet("/api/gateway", Look).Requires(Permission.ReadReadings).WithTags("monitors").WithSummary("数据接收网关的状态");
+        app.MapGroup("/api").MapGet("/gateway", Look).Requires(Permission.ReadReadings).WithTags("monitors").WithSummary("数据接收网关的状态");
 
     private static Ok<View> Look(GatewayService gateway, GatewayHealth health, Node node, Colleagues colleagues, IRawStore raw, IReadingStore readings)
     {

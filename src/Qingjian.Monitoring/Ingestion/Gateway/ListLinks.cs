@@ -45,8 +45,8 @@ internal static class ListLinks
 
     public static void Map(IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/links", List).Requires(Permission.ReadReadings).WithTags("monitors").WithSummary("列出数采仪链路");
-        app.MapGet("/api/links/export", Export).Requires(Permission.ReadReadings).WithTags("monitors");
+        app.MapGroup("/api").MapGet("/links", List).Requires(Permission.ReadReadings).WithTags("monitors").WithSummary("列出数采仪链路");
+        app.MapGroup("/api").MapGet("/links/export", Export).Requires(Permission.ReadReadings).WithTags("monitors");
     }
 
     private static Ok<Page<LinkRow>> List(

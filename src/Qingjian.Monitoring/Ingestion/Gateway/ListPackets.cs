@@ -63,7 +63,7 @@ internal static class ListPackets
     /// <param name="command">Only this CN.</param>
     /// <param name="before">From an earlier answer.</param>
     /// <param name="size">1 to 200.</param>
-    private static Results<Ok<PacketList>, ProblemHttpResult> List(
+    private static Outcome<PacketList> List(
         string monitor,
         DateTimeOffset? from,
         DateTimeOffset? to,
@@ -77,7 +77,7 @@ internal static class ListPackets
     )
     {
         if (stations.Find(monitor) is not { } station)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var take = Math.Clamp(size ?? 50, 1, 200);
         var now = clock.GetUtcNow();
         var until = long.TryParse(before, NumberStyles.None, CultureInfo.InvariantCulture, out var cursor)
@@ -102,7 +102,7 @@ internal static class ListPackets
             [
                 .. raw.Find([.. link.Look(station, now).Recent.Reverse().Take(take).Select(newest => new RawId(newest))]).Select(packet => Row(packet, [])),
             ];
-        return TypedResults.Ok(new PacketList(rows, found.Count == take ? found[^1].QnTime.ToString(CultureInfo.InvariantCulture) : null, damaged));
+        return new PacketList(rows, found.Count == take ? found[^1].QnTime.ToString(CultureInfo.InvariantCulture) : null, damaged);
     }
 
     private static PacketRow Row(RawPacket packet, IReadOnlyList<RawKeyRow> keys)
@@ -119,7 +119,7 @@ internal static class ListPackets
         );
     }
 
-    private static async Task<Results<Ok<InspectedPacket>, ProblemHttpResult>> Open(
+    private static async Task<Outcome<InspectedPacket>> Open(
         string id,
         IRawStore raw,
         VisibleStations stations,
@@ -135,10 +135,8 @@ internal static class ListPackets
         )
             return raw.Blocks.IsDamaged(new RawId(number))
                 ? Vocabulary.Refusal.Of("packet-damaged", "这条报文的原文在磁盘上损坏，读不出来。需要原文的，请系统管理员按“数据损坏”页的说明从备份中查找。")
-                    .ToProblem()
-                : Problems.NotFound();
-        return TypedResults.Ok(
-            new InspectedPacket(
+                : Refusal.NotFound;
+        return new InspectedPacket(
                 id,
                 Beijing.FromInstant(packet.ReceivedAt),
                 new IPAddress(packet.Peer).ToString(),
@@ -147,8 +145,7 @@ internal static class ListPackets
                 WordsOf(packet.Marks),
                 Masked(Inspection.All(packet.Frame, SettingsFor(rules, station))),
                 await SealOf(packet.Id, raw, db, ct)
-            )
-        );
+            );
     }
 
     internal static IReadOnlyList<InspectionReport> Masked(IReadOnlyList<InspectionReport> reports) =>
@@ -195,20 +192,18 @@ internal static class ListPackets
         return new PacketSeal(seal.Root, seal.At, place, seal.Packets, intact, unreadable);
     }
 
-    private static Results<Ok<InspectedPacket>, ProblemHttpResult> Inspect(Pasted request, VisibleStations stations, ProtocolRules rules)
+    private static Outcome<InspectedPacket> Inspect(Pasted request, VisibleStations stations, ProtocolRules rules)
     {
         if (string.IsNullOrWhiteSpace(request.Text))
-            return Vocabulary.Refusal.OfField("packet-empty", "text", "请粘贴一条或多条报文，从 ## 开始；没有包头的数据段也可以").ToProblem();
+            return Vocabulary.Refusal.OfField("packet-empty", "text", "请粘贴一条或多条报文，从 ## 开始；没有包头的数据段也可以");
         if (request.Text.Length > 64 * 1024)
-            return Vocabulary.Refusal.OfField("packet-long", "text", "一次最多检查 64 KB，请分批粘贴").ToProblem();
+            return Vocabulary.Refusal.OfField("packet-long", "text", "一次最多检查 64 KB，请分批粘贴");
         var settings = SettingsFor(rules, null);
         var reports = Inspection.OfText(request.Text, settings);
         // The registered medium settles what an old code means.
         if (reports.Count > 0 && stations.OfMn(reports[0].Mn) is { } station)
-            return TypedResults.Ok(
-                new InspectedPacket(null, null, null, station.Name, request.Text, [], WithoutKeys(Inspection.OfText(request.Text, SettingsFor(rules, station))))
-            );
-        return TypedResults.Ok(new InspectedPacket(null, null, null, null, request.Text, [], reports));
+            return new InspectedPacket(null, null, null, station.Name, request.Text, [], WithoutKeys(Inspection.OfText(request.Text, SettingsFor(rules, station))));
+        return new InspectedPacket(null, null, null, null, request.Text, [], reports);
     }
 
     internal static InspectionSettings SettingsFor(ProtocolRules rules, Station? station) =>

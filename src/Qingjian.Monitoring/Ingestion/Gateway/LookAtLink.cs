@@ -33,9 +33,9 @@ internal static class LookAtLink
     internal sealed record PeerSeen(string Address, DateTimeOffset? LastAt, bool Known, string? ConfirmedBy, DateTimeOffset? ConfirmedAt, string Note);
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGet("/api/links/{id}", Look).Requires(Permission.ReadReadings).WithTags("monitors").WithSummary("数采仪链路详情");
+        app.MapGroup("/api").MapGet("/links/{id}", Look).Requires(Permission.ReadReadings).WithTags("monitors").WithSummary("数采仪链路详情");
 
-    private static async Task<Results<Ok<LinkFile>, ProblemHttpResult>> Look(
+    private static async Task<Outcome<LinkFile>> Look(
         string id,
         VisibleStations stations,
         LinkBoard links,
@@ -47,12 +47,11 @@ internal static class LookAtLink
     )
     {
         if (stations.Find(id) is not { } station)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var now = clock.GetUtcNow();
         var link = links.Find(station.Mn)?.Look(station, now);
         var clocks = await ClocksTold(id, db, ct);
-        return TypedResults.Ok(
-            new LinkFile(
+        return new LinkFile(
                 ListLinks.Row(station, link, stations, addresses, book, now),
                 EditionOf(link?.LastVersion ?? ProtocolVersion.Auto),
                 [.. (link?.Counts ?? new Dictionary<int, long>()).Select(count => new CommandCount(count.Key, ListLinks.NameOf(count.Key), count.Value))],
@@ -75,8 +74,7 @@ internal static class LookAtLink
                 link?.ClonedAt,
                 Told(clocks.Find(row => row.State == ConversationState.Done)),
                 clocks is [{ EndedAt: not null, State: not ConversationState.Done } last, ..] ? Told(last) : null
-            )
-        );
+            );
     }
 
     // Newest first. An analyser has a clock of its own.

@@ -27,7 +27,7 @@ internal static class AskKeyChange
         keys.MapPost("/sharing", StateSharing).Requires(Permission.SendCommands).WithSummary("确认密钥是否与其他平台共用");
     }
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Change(
+    private static async Task<Outcome<Answer>> Change(
         Request request,
         VisibleStations stations,
         KeyPlan plan,
@@ -41,10 +41,10 @@ internal static class AskKeyChange
         );
     }
 
-    private static Task<Results<Ok<Answer>, ProblemHttpResult>> Cancel(Request request, VisibleStations stations, IMonitorKeys keys, CancellationToken ct) =>
+    private static Task<Outcome<Answer>> Cancel(Request request, VisibleStations stations, IMonitorKeys keys, CancellationToken ct) =>
         Each(request.Ids, stations, async station => await keys.Cancel(station, ct) ? null : "没有可以取消的更换要求");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> StateSharing(
+    private static async Task<Outcome<Answer>> StateSharing(
         Sharing request,
         VisibleStations stations,
         IMonitorKeys keys,
@@ -53,28 +53,28 @@ internal static class AskKeyChange
     )
     {
         if (request.Shared is not { } shared)
-            return Refusal.OfField("keys-sharing", "shared", "请选择密钥是仅本平台使用，还是与其他平台共用。").ToProblem();
+            return Refusal.OfField("keys-sharing", "shared", "请选择密钥是仅本平台使用，还是与其他平台共用。");
         var answer = await Each(request.Ids, stations, async station => await keys.StateSharing(station, shared, ct) ? null : "档案刚有变动，请再试一次");
         live.Raise("inbox");
         return answer;
     }
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Each(
+    private static async Task<Outcome<Answer>> Each(
         IReadOnlyList<string> monitors,
         VisibleStations stations,
         Func<Station, Task<string?>> refusalOf
     )
     {
         if (monitors.Count is 0 or > Max)
-            return Refusal.OfField("keys-count", "ids", $"请选择1至{Max}台数采仪。").ToProblem();
+            return Refusal.OfField("keys-count", "ids", $"请选择1至{Max}台数采仪。");
         var ids = monitors.ToHashSet();
         var chosen = stations.All.Where(station => ids.Contains(station.MonitorId)).ToList();
         if (chosen.Count < ids.Count)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var refused = new List<LeftOut>();
         foreach (var station in chosen)
             if (await refusalOf(station) is { } why)
                 refused.Add(new(station.MonitorId, $"{station.EnterpriseName} {station.Name}", why));
-        return TypedResults.Ok(new Answer(chosen.Count - refused.Count, refused));
+        return new Answer(chosen.Count - refused.Count, refused);
     }
 }

@@ -11,7 +11,7 @@ internal static class EnterOutage
 
     internal sealed record Entered(string Id);
 
-    public static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Entered>> Handle(
         Request request,
         Workflow<Outage> workflow,
         OutageGuards guards,
@@ -21,7 +21,7 @@ internal static class EnterOutage
     {
         var id = NewId.Make();
         if ((guards.OfArea() ?? FormFields.Validate(request) ?? await guards.OfTimes(id, request.Since, request.EndedAt, ct)) is { } refusal)
-            return refusal.ToProblem();
+            return refusal;
         var outage = new Outage
         {
             Id = id,
@@ -32,6 +32,6 @@ internal static class EnterOutage
         };
         recounts.Ask(outage.Since, outage.EndedAt);
         await workflow.Commit(outage, workflow.BeginCreate(outage, "enter", $"登记平台中断：{outage.Times()}", ct).WithReason(outage.Note));
-        return TypedResults.Ok(new Entered(id));
+        return new Entered(id);
     }
 }

@@ -24,22 +24,20 @@ internal static class ListWinds
     /// <param name="until">End of the last.</param>
     /// <param name="stations">Loggers the caller may see.</param>
     /// <param name="readings">Their hours.</param>
-    public static Results<Ok<List<Station>>, ProblemHttpResult> Handle(DateTimeOffset from, DateTimeOffset until, VisibleStations stations, IReadings readings)
+    public static Outcome<List<Station>> Handle(DateTimeOffset from, DateTimeOffset until, VisibleStations stations, IReadings readings)
     {
         if (until <= from || until - from > Longest)
-            return Refusal.OfField("wind-hours", "until", $"请选择不超过{Longest.TotalHours:0}小时的时段。").ToProblem();
+            return Refusal.OfField("wind-hours", "until", $"请选择不超过{Longest.TotalHours:0}小时的时段。");
         var winds = readings
             .All(PeriodKind.Hour, from, until, stations.Mns())
             .Select(reading => (reading.Mn, Hour: Of(reading)))
             .Where(each => each.Hour is not null)
             .ToLookup(each => each.Mn, each => each.Hour!, StringComparer.OrdinalIgnoreCase);
-        return TypedResults.Ok(
-            stations
+        return stations
                 .All.Where(station => winds.Contains(station.Mn))
                 .Select(station => new Station(station.MonitorId, station.Name, station.EnterpriseName, [.. winds[station.Mn].OrderBy(hour => hour.At)]))
                 .OrderBy(station => station.EnterpriseName, StringComparer.Ordinal)
-                .ToList()
-        );
+                .ToList();
     }
 
     internal static Hour? Of(Reading reading)

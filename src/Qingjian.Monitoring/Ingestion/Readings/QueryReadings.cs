@@ -173,7 +173,7 @@ internal static class QueryReadings
         ]);
     }
 
-    private static async Task<Results<Ok<Series>, ProblemHttpResult>> OfSeries(
+    private static async Task<Outcome<Series>> OfSeries(
         [AsParameters] Query query,
         ReadSource read,
         DrawSeries draw,
@@ -182,13 +182,13 @@ internal static class QueryReadings
     )
     {
         if (!Period(query, clock).Try(out var period, out var why))
-            return why.ToProblem();
+            return why;
         return await read.FindAny(query.Outlet, query.Monitor, ct) is { } source
-            ? TypedResults.Ok(await draw.Of(source, query, period.From, period.Until, ct))
-            : Problems.NotFound();
+            ? await draw.Of(source, query, period.From, period.Until, ct)
+            : Refusal.NotFound;
     }
 
-    private static async Task<Results<Ok<IReadOnlyList<OutletSeries>>, ProblemHttpResult>> OfSeveral(
+    private static async Task<Outcome<IReadOnlyList<OutletSeries>>> OfSeveral(
         string outlets,
         [AsParameters] Query query,
         ReadSource read,
@@ -198,10 +198,10 @@ internal static class QueryReadings
     )
     {
         if (!Period(query, clock).Try(out var period, out var why))
-            return why.ToProblem();
+            return why;
         var asked = outlets.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct().ToList();
         if (asked.Count > MaxTogether)
-            return Refusal.OfField("outlets-many", "outlets", $"一张图最多放{MaxTogether}个排放口，请去掉几个。").ToProblem();
+            return Refusal.OfField("outlets-many", "outlets", $"一张图最多放{MaxTogether}个排放口，请去掉几个。");
         var drawn = new List<OutletSeries>();
         foreach (var outlet in asked)
             if (await read.FindAny(outlet, null, ct) is { } source)
@@ -214,10 +214,10 @@ internal static class QueryReadings
                         await draw.Of(source, query, period.From, period.Until, ct)
                     )
                 );
-        return TypedResults.Ok<IReadOnlyList<OutletSeries>>(drawn);
+        return drawn;
     }
 
-    private static async Task<Results<Ok<Table>, ProblemHttpResult>> OfTable(
+    private static async Task<Outcome<Table>> OfTable(
         [AsParameters] Query query,
         ReadSource read,
         TimeProvider clock,
@@ -225,21 +225,19 @@ internal static class QueryReadings
     )
     {
         if (!Period(query, clock).Try(out var period, out var why))
-            return why.ToProblem();
+            return why;
         if (await read.FindAny(query.Outlet, query.Monitor, ct) is not { } source)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var rows = await read.ReadWithPast(source, query.Period, period.From, period.Until, ct);
         rows.Reverse();
         var size = Math.Clamp(query.Size, 1, 200);
         var page = Math.Max(1, query.Page);
         var columns = CodesOf(query, rows, null).Select(code => new Column(code, ReadSource.NameOf(code), UnitOf(code))).ToList();
         var asked = query.Codes is { Length: > 0 } ? columns.ConvertAll(column => column.Code) : null;
-        return TypedResults.Ok(
-            new Table(source.Title, columns, [.. rows.Skip((page - 1) * size).Take(size).Select(row => Row(row, asked))], rows.Count, page, size)
-        );
+        return new Table(source.Title, columns, [.. rows.Skip((page - 1) * size).Take(size).Select(row => Row(row, asked))], rows.Count, page, size);
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
+    private static async Task<Outcome<FileStreamHttpResult>> Export(
         string? format,
         [AsParameters] Query query,
         ReadSource read,
@@ -249,9 +247,9 @@ internal static class QueryReadings
     )
     {
         if (!Period(query, clock).Try(out var period, out var why))
-            return why.ToProblem();
+            return why;
         if (await read.FindAny(query.Outlet, query.Monitor, ct) is not { } source)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var rows = await read.ReadWithPast(source, query.Period, period.From, period.Until, ct);
         List<SheetColumn<Reading>> columns = [new("数据时间", row => row.Time, 20)];
         foreach (var code in CodesOf(query, rows, null))
@@ -286,7 +284,7 @@ internal static class QueryReadings
         );
     }
 
-    private static Results<Ok<IReadOnlyList<RevisionView>>, ProblemHttpResult> Revisions(
+    private static Outcome<IReadOnlyList<RevisionView>> Revisions(
         string monitor,
         Word<PeriodKind> kind,
         DateTimeOffset time,
@@ -295,12 +293,12 @@ internal static class QueryReadings
     )
     {
         if (stations.Find(monitor) is not { } station)
-            return Problems.NotFound();
-        return TypedResults.Ok<IReadOnlyList<RevisionView>>([
+            return Refusal.NotFound;
+        return (IReadOnlyList<RevisionView>)[
             .. readings
                 .Revisions(station.Mn, kind, time)
                 .Select(old => new RevisionView(old.Revision, old.Factors[0].ReceivedAt, [.. old.Factors.Select(Cell)])),
-        ]);
+        ];
     }
 
     private static RowView Row(Reading row, List<string>? asked) =>

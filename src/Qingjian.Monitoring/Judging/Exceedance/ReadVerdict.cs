@@ -58,24 +58,12 @@ internal static class ReadVerdict
         verdicts.MapGet("/why", WhyOf).Requires(Permission.ReadVerdicts).WithSummary("一个时段的判定是怎样得出的");
     }
 
-    private static async Task<Results<Ok<VerdictFile>, ProblemHttpResult>> Handle(
-        string id,
-        MonitoringDb db,
-        Rulebook book,
-        Replay replay,
-        SpanVerdicts spans,
-        RuleConfirmations confirmations,
-        FileStore files,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<VerdictFile>> Handle([ById<MonitoringDb>] VerdictRecord v, MonitoringDb db, Rulebook book, Replay replay, SpanVerdicts spans, RuleConfirmations confirmations, FileStore files, CancellationToken ct)
     {
-        if (await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(v => v.Id == id, ct) is not { } v)
-            return Problems.NotFound();
         var day = BeijingTime.DayOf(v.StartAt);
         var orders = await db.Orders.AsNoTracking().Where(o => o.OutletId == v.OutletId && o.Factor == v.Factor && o.Day == day).ToListAsync(ct);
-        var order = orders.FirstOrDefault(o => o.Occurrences.Any(each => each.VerdictId == id));
-        return TypedResults.Ok(
-            new VerdictFile(
+        var order = orders.FirstOrDefault(o => o.Occurrences.Any(each => each.VerdictId == v.Id));
+        return new VerdictFile(
                 v.Id,
                 v.EnterpriseId!,
                 v.EnterpriseName,
@@ -113,11 +101,10 @@ internal static class ReadVerdict
                     db.Caller.EnterpriseId is null && v.FileIds() is [_, ..] ids
                         ? [.. (await files.FindNamed(ids, ct)).Select(file => new KeptFile(file.Id, file.Name))]
                         : [],
-            }
-        );
+            };
     }
 
-    private static async Task<Results<Ok<VerdictWhy>, ProblemHttpResult>> Why(
+    private static async Task<Outcome<VerdictWhy>> Why(
         string id,
         MonitoringDb db,
         Rulebook book,
@@ -127,10 +114,10 @@ internal static class ReadVerdict
         CancellationToken ct
     ) =>
         await db.Verdicts.AsNoTracking().FirstOrDefaultAsync(v => v.Id == id, ct) is { } found
-            ? TypedResults.Ok(await Kept(found, book, replay, spans, confirmations, ct))
-            : Problems.NotFound();
+            ? await Kept(found, book, replay, spans, confirmations, ct)
+            : Refusal.NotFound;
 
-    private static async Task<Results<Ok<VerdictWhy>, ProblemHttpResult>> WhyOf(
+    private static async Task<Outcome<VerdictWhy>> WhyOf(
         string outletId,
         string factor,
         Word<LimitPeriod> period,
@@ -142,19 +129,17 @@ internal static class ReadVerdict
     )
     {
         if (period.Value is var kind && kind == LimitPeriod.Instant)
-            return Refusal.OfField("period-unknown", "period", "均值只有 hour（小时）和 day（日）两种，请核对。").ToProblem();
+            return Refusal.OfField("period-unknown", "period", "均值只有 hour（小时）和 day（日）两种，请核对。");
         var clock = BeijingTime.ClockOf(start);
         if (await replay.Day(outletId, DateOnly.FromDateTime(clock), null, ct) is not { } result)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var at = kind == LimitPeriod.Day ? clock.Date : clock.Date.AddHours(clock.Hour);
         var row = result.Now.FirstOrDefault(each => each.Row.Period == kind && each.Row.Start == at);
         var verdict = row?.Verdicts.FirstOrDefault(each => each.Pollutant == factor);
         if (row is null || verdict is null)
-            return Refusal.Of("no-verdict", "这个时段没有收到该因子的数据，没有作出判定。").ToProblem(StatusCodes.Status404NotFound);
+            return Refusal.Of("no-verdict", "这个时段没有收到该因子的数据，没有作出判定。").WithStatus(StatusCodes.Status404NotFound);
         var stored = result.Stored.GetValueOrDefault((kind, at));
-        return TypedResults.Ok(
-            VerdictWhy.Of(verdict, row.Law, book, await confirmations.All(ct), [Same(stored?.Digest == row.Row.Digest, stored is not null)])
-        );
+        return VerdictWhy.Of(verdict, row.Law, book, await confirmations.All(ct), [Same(stored?.Digest == row.Row.Digest, stored is not null)]);
     }
 
     private static async Task<VerdictWhy> Kept(

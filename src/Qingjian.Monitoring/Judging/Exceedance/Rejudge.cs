@@ -32,7 +32,7 @@ internal static class Rejudge
 
     public static void Map(RouteGroupBuilder verdicts) => verdicts.MapPost("/rejudge", Handle).Requires(Permission.Rejudge).WithSummary("发起重新判定");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Answer>> Handle(
         Request request,
         Replay replay,
         SpanReplay spans,
@@ -42,7 +42,7 @@ internal static class Rejudge
     )
     {
         if (await replay.Day(request.OutletId, request.Day, request.RulesOf, ct) is not { } result)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var groups = new List<Group>();
         var lines = new List<Line>();
         foreach (var now in result.Now)
@@ -80,6 +80,6 @@ internal static class Rejudge
             : differing == 0 ? $"按当日施行的规则重新判定{groups.Count}组，{compared.Count}组已存储的判定全部逐字节一致；未写入任何结果。"
             : $"按当日施行的规则重新判定，{compared.Count}组中{differing}组与存储的判定不一致；未写入任何结果，请查看数据修订和标记。";
         await auditTrail.Record(new AuditRecord("verdict.rejudge", "outlet", request.OutletId, $"重新判定 {request.Day:yyyy-MM-dd}：{sentence}"), ct);
-        return TypedResults.Ok(new Answer(sentence, compared.Count > 0 && differing == 0, book.Digest, groups, lines));
+        return new Answer(sentence, compared.Count > 0 && differing == 0, book.Digest, groups, lines);
     }
 }

@@ -75,7 +75,7 @@ internal static class ReviewHours
         verdicts.MapPost("/review", Decide).Requires(Permission.ReviewData).WithSummary("人工审核小时数据");
     }
 
-    private static async Task<Results<Ok<Sheet>, ProblemHttpResult>> Show(
+    private static async Task<Outcome<Sheet>> Show(
         string outletId,
         string factor,
         DateOnly day,
@@ -87,12 +87,11 @@ internal static class ReviewHours
     )
     {
         if (await replay.Day(outletId, day, null, ct) is not { } result || HoursOf(result, factor) is not { Count: > 0 } hours)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var made = await days.AllReviews(outletId, factor, day, ct);
         var kept = (await files.Find([.. made.SelectMany(each => each.FileIds).Distinct()], ct)).ToDictionary(file => file.Id);
         var outlet = result.Now[0].Law.Duties.Outlet;
-        return TypedResults.Ok(
-            new Sheet(
+        return new Sheet(
                 outletId,
                 $"{outlet.Code} {outlet.Name}",
                 outlet.EnterpriseName,
@@ -113,11 +112,10 @@ internal static class ReviewHours
                             [.. each.FileIds.Where(kept.ContainsKey).Select(id => new FileLine(id, kept[id].Name))]
                         )),
                 ]
-            )
-        );
+            );
     }
 
-    private static async Task<Results<Ok<Sheet>, ProblemHttpResult>> Decide(
+    private static async Task<Outcome<Sheet>> Decide(
         Request request,
         MonitoringDb db,
         Replay replay,
@@ -128,12 +126,12 @@ internal static class ReviewHours
     )
     {
         if (await replay.Day(request.OutletId, request.Day, null, ct) is not { } result || HoursOf(result, request.Factor) is not { Count: > 0 } hours)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (Fault(request, [.. hours.Select(each => each.Value.Start.Hour)]) is { } why)
-            return why.ToProblem();
+            return why;
         var attached = (request.FileIds ?? []).Distinct().ToList();
         if ((await files.Find(attached, ct)).Count != attached.Count)
-            return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。").ToProblem();
+            return Refusal.OfField("file-missing", "fileIds", "有附件没有找到，请重新上传后再提交。");
 
         var (law, reason) = (result.Now[0].Law, request.Reason.Trim());
         var clocks = request.Hours.Distinct().Order().ToList();

@@ -17,7 +17,7 @@ internal static class VerdictTable
     public static void Map(RouteGroupBuilder verdicts) =>
         verdicts.MapGet("/table", Handle).Requires(Permission.ReadVerdicts).WithSummary("一个排放口逐时、逐日的全部判定");
 
-    private static async Task<Results<Ok<IReadOnlyList<TableRow>>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<IReadOnlyList<TableRow>>> Handle(
         string outletId,
         Word<LimitPeriod> period,
         DateOnly from,
@@ -29,14 +29,14 @@ internal static class VerdictTable
     )
     {
         if (period.Value is var kind && kind == LimitPeriod.Instant)
-            return Refusal.OfField("period-unknown", "period", "均值只有 hour（小时）和 day（日）两种，请核对。").ToProblem();
+            return Refusal.OfField("period-unknown", "period", "均值只有 hour（小时）和 day（日）两种，请核对。");
         if (to < from || to.DayNumber - from.DayNumber >= MaxDays)
-            return Refusal.OfField("period-too-long", "to", $"一次最多查看{MaxDays}天，请缩短时段。").ToProblem();
+            return Refusal.OfField("period-too-long", "to", $"一次最多查看{MaxDays}天，请缩短时段。");
         if (await sources.Outlet(outletId, ct) is null)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var (first, last) = (from.ToDateTime(TimeOnly.MinValue), to.ToDateTime(new TimeOnly(23, 0)));
         var rows = await new JudgedRows(db).Read(kind, [outletId], JudgedRow.SlotOf(kind, first), JudgedRow.SlotOf(kind, last), ct);
-        return TypedResults.Ok<IReadOnlyList<TableRow>>([
+        return (IReadOnlyList<TableRow>)[
             .. rows
                 .Values.OrderBy(row => row.Start)
                 .Select(row => new TableRow(
@@ -50,6 +50,6 @@ internal static class VerdictTable
                         )),
                     ]
                 )),
-        ]);
+        ];
     }
 }

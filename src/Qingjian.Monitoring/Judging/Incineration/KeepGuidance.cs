@@ -42,10 +42,10 @@ internal static class KeepGuidance
         incineration.MapPost("/plants/{enterpriseId}/guidance", Add).Requires(Permission.CheckOrders).WithSummary("登记一次云端帮扶");
     }
 
-    private static async Task<Results<Ok<Log>, ProblemHttpResult>> Read(string enterpriseId, MonitoringDb db, ISources sources, CancellationToken ct) =>
-        await sources.Enterprise(enterpriseId, ct) is null ? Problems.NotFound() : TypedResults.Ok(await LogOf(enterpriseId, db, ct));
+    private static async Task<Outcome<Log>> Read(string enterpriseId, MonitoringDb db, ISources sources, CancellationToken ct) =>
+        await sources.Enterprise(enterpriseId, ct) is null ? Refusal.NotFound : await LogOf(enterpriseId, db, ct);
 
-    private static async Task<Results<Ok<Log>, ProblemHttpResult>> Add(
+    private static async Task<Outcome<Log>> Add(
         string enterpriseId,
         Request request,
         MonitoringDb db,
@@ -54,11 +54,11 @@ internal static class KeepGuidance
     )
     {
         if (await sources.Enterprise(enterpriseId, ct) is not { } firm)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (request.Day > db.Today)
-            return Refusal.OfField("guidance-future", "day", "帮扶日期不能晚于今天。").ToProblem();
+            return Refusal.OfField("guidance-future", "day", "帮扶日期不能晚于今天。");
         if (FormFields.Validate(request) is { } unfit)
-            return unfit.ToProblem();
+            return unfit;
         var line = new Guidance
         {
             Id = NewId.Make(),
@@ -77,7 +77,7 @@ internal static class KeepGuidance
         };
         db.Guidances.Add(line);
         await db.Commit(new AuditRecord("guidance.add", "guidance", line.Id, $"云端帮扶 {firm.Name} {line.Day:yyyy-MM-dd}：{line.Topic}"), ct);
-        return TypedResults.Ok(await LogOf(enterpriseId, db, ct));
+        return await LogOf(enterpriseId, db, ct);
     }
 
     private static async Task<Log> LogOf(string enterpriseId, MonitoringDb db, CancellationToken ct)

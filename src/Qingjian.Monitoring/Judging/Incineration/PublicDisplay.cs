@@ -65,10 +65,10 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
     }
 
     // Only plants of the list are looked up and kept: any other id costs nothing.
-    private async Task<Results<Ok<PublicPlant>, ProblemHttpResult>> Plant(string id, CancellationToken ct) =>
+    private async Task<Outcome<PublicPlant>> Plant(string id, CancellationToken ct) =>
         (await names.Of(() => Gather(ct), ct)).Any(name => name.Id == id) && await plants.Of(id, () => Look(id, clock.GetUtcNow(), ct), ct) is { } plant
-            ? TypedResults.Ok(plant)
-            : Problems.NotFound();
+            ? plant
+            : Refusal.NotFound;
 
     private async Task<PublicPlant?> Look(string id, DateTimeOffset now, CancellationToken ct)
     {

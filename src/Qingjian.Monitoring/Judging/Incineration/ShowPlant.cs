@@ -6,11 +6,11 @@ internal static class ShowPlant
     public static void Map(RouteGroupBuilder incineration) =>
         incineration.MapGet("/plants/{enterpriseId}", Handle).Requires(Permission.ReadReadings).WithSummary("垃圾焚烧厂详情");
 
-    private static async Task<Results<Ok<PlantView>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<PlantView>> Handle(
         string enterpriseId,
         WatchPlant watch,
         TimeProvider clock,
         CancellationToken ct,
         DateOnly? day = null
-    ) => await watch.Of(enterpriseId, day ?? BeijingTime.DayOf(clock.GetUtcNow()), ct) is { } plant ? TypedResults.Ok(plant) : Problems.NotFound();
+    ) => await watch.Of(enterpriseId, day ?? BeijingTime.DayOf(clock.GetUtcNow()), ct) is { } plant ? plant : Refusal.NotFound;
 }

@@ -33,7 +33,7 @@ internal static class MakeMark
 
     public static void Map(RouteGroupBuilder marks) => marks.MapPost("/", Handle).Requires(Permission.MarkData).WithSummary("标记数据");
 
-    private static async Task<Results<Ok<Made>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Made>> Handle(
         Request request,
         MonitoringDb db,
         OutletMarks outlets,
@@ -44,20 +44,20 @@ internal static class MakeMark
     {
         var wish = new MarkWish(request.Kind, request.From, request.To, request.Factors, request.Reason, request.FileIds);
         if (await outlets.Find(request.OutletId, request.Mn, DateOnly.FromDateTime(wish.Wanted.From), ct) is not { } outlet)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var key = UserInput.Optional(request.Key);
         if (key?.Length > 64)
-            return Refusal.OfField("mark-key", "key", "key 不超过64个字符。").ToProblem();
+            return Refusal.OfField("mark-key", "key", "key 不超过64个字符。");
         if (key is not null && await Known(key, outlet, db, ct) is { Count: > 0 } known)
             return
                 known[0].Kind == request.Kind
                 && known.Min(mark => mark.FromAt) == BeijingTime.InstantOf(wish.Wanted.From)
                 && known.Max(mark => mark.ToAt) == BeijingTime.InstantOf(wish.Wanted.To)
-                ? TypedResults.Ok(new Made(await MarkView.Of(known, workflow, ct), "这次请求此前已经收到，没有重复标记。", true))
-                : Refusal.OfField("mark-key-used", "key", "同一个 key 已经用于另一项标记；每项标记请用不同的 key。").ToProblem();
+                ? new Made(await MarkView.Of(known, workflow, ct), "这次请求此前已经收到，没有重复标记。", true)
+                : Refusal.OfField("mark-key-used", "key", "同一个 key 已经用于另一项标记；每项标记请用不同的 key。");
 
         if (!(await place.Rows(outlet, wish, key, null, ct)).Try(out var rows, out var why))
-            return why.ToProblem();
+            return why;
         db.NameForSigner(rows[0].OutletId, rows[0].OutletName);
         var work = workflow.BeginCreate(rows[0], "make", Line(rows[0]), ct).WithReason(rows[0].Note).AddEvidenceDetail(rows[0].Kept());
         foreach (var row in rows.Skip(1))
@@ -67,7 +67,7 @@ internal static class MakeMark
         foreach (var row in rows)
             outlets.Events(work.Audit, row, outlet);
         await workflow.Commit(rows[0], work);
-        return TypedResults.Ok(new Made(await MarkView.Of(rows, workflow, ct), Sentence(rows), false));
+        return new Made(await MarkView.Of(rows, workflow, ct), Sentence(rows), false);
     }
 
     private static Task<List<Mark>> Known(string key, MarkedOutlet outlet, MonitoringDb db, CancellationToken ct) =>

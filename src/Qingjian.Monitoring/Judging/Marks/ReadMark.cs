@@ -15,17 +15,9 @@ internal static class ReadMark
 
     public static void Map(RouteGroupBuilder marks) => marks.MapGet("/{id}", Handle).Requires(Permission.ReadReadings).WithSummary("数据标记详情");
 
-    private static async Task<Results<Ok<MarkFile>, ProblemHttpResult>> Handle(
-        string id,
-        MonitoringDb db,
-        FileStore files,
-        Workflow<Mark> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<MarkFile>> Handle([ById<MonitoringDb>] Mark mark, MonitoringDb db, FileStore files, Workflow<Mark> workflow, CancellationToken ct)
     {
-        if (await db.Marks.AsNoTracking().FirstOrDefaultAsync(mark => mark.Id == id, ct) is not { } mark)
-            return Problems.NotFound();
-        var chain = new List<string> { id };
+        var chain = new List<string> { mark.Id };
         for (var earlier = mark.Replaces; earlier is not null && !chain.Contains(earlier) && chain.Count < 50; )
         {
             chain.Add(earlier);
@@ -34,18 +26,16 @@ internal static class ReadMark
         var steps = await db.Steps.AsNoTracking().Where(step => chain.Contains(step.ObjectId)).OrderByDescending(step => step.Position).ToListAsync(ct);
         var later = await db
             .Marks.AsNoTracking()
-            .Where(each => each.Replaces == id && each.State != MarkState.Refused && each.State != MarkState.Withdrawn)
+            .Where(each => each.Replaces == mark.Id && each.State != MarkState.Refused && each.State != MarkState.Withdrawn)
             .OrderByDescending(each => each.Position)
             .ThenByDescending(each => each.MadeAt)
             .Select(each => each.Id)
             .FirstOrDefaultAsync(ct);
-        return TypedResults.Ok(
-            new MarkFile(
+        return new MarkFile(
                 MarkView.Of(mark, await workflow.NextActions(mark, ct)),
                 [.. (await files.Find([.. mark.FileIds], ct)).Select(file => new FileLine(file.Id, file.Name, file.Type, file.Size))],
                 [.. steps.Select(step => new StepView(step.Id, step.At, step.PersonName, step.Post, step.Kind, step.Title, step.Reason))],
                 later
-            )
-        );
+            );
     }
 }

@@ -93,7 +93,7 @@ internal static class ShowDesk
         );
     }
 
-    private static async Task<Results<Ok<Desk>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Desk>> Handle(
         string outletId,
         MonitoringDb db,
         OutletMarks outlets,
@@ -104,7 +104,7 @@ internal static class ShowDesk
     {
         var wanted = day ?? db.Today;
         if (await outlets.Find(outletId, null, wanted, ct) is not { } found)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var (from, to) = (BeijingTime.StartOf(wanted), BeijingTime.StartOf(wanted.AddDays(1)));
         var marks = await db
             .Marks.AsNoTracking()
@@ -113,8 +113,7 @@ internal static class ShowDesk
             .ThenBy(mark => mark.MadeAt)
             .ToListAsync(ct);
         var (catalogue, due) = (found.Catalogue, BeijingTime.InstantOf(found.Catalogue.DueFor(wanted)));
-        return TypedResults.Ok(
-            new Desk(
+        return new Desk(
                 outletId,
                 found.OutletName,
                 found.Outlet.EnterpriseId,
@@ -147,7 +146,6 @@ internal static class ShowDesk
                 ],
                 await MarkView.Of(marks, workflow, ct),
                 db.Caller.May(Permission.MarkData)
-            )
-        );
+            );
     }
 }

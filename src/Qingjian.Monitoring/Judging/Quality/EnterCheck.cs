@@ -38,8 +38,8 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
 
     public static void Map(RouteGroupBuilder checks)
     {
-        static async Task<Results<Ok<Entered>, ProblemHttpResult>> Handle(Request request, EnterCheck act, CancellationToken ct) =>
-            (await act.Enter(request, ct)).ToAnswer();
+        static async Task<Outcome<Entered>> Handle(Request request, EnterCheck act, CancellationToken ct) =>
+            await act.Enter(request, ct);
         checks.MapPost("/", Handle).Requires(Permission.ManageMonitors).WithSummary("登记质控记录");
         checks.MapPost("/own", Handle).Requires(Permission.MarkData).WithSummary("企业报送质控记录");
     }

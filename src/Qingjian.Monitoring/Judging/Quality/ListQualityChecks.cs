@@ -124,7 +124,7 @@ internal static class ListQualityChecks
         return rows;
     }
 
-    private static async Task<Results<Ok<OutletQuality>, ProblemHttpResult>> OfOutlet(
+    private static async Task<Outcome<OutletQuality>> OfOutlet(
         string outletId,
         MonitoringDb db,
         ISources sources,
@@ -135,9 +135,9 @@ internal static class ListQualityChecks
     {
         var today = db.Today;
         if (await sources.DutiesOf(outletId, today, ct) is not { } duties)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (book.InstrumentsOn(duties.Outlet.Medium, today) is not { } rule)
-            return Refusal.Of("control-rule", "今天没有生效的校准校验规则。").ToProblem();
+            return Refusal.Of("control-rule", "今天没有生效的校准校验规则。");
         var checks = await db.Set<QualityCheck>()
             .AsNoTracking()
             .Where(check => check.OutletId == outletId && check.State == QualityState.Standing)
@@ -158,8 +158,7 @@ internal static class ListQualityChecks
                     rule.LimitsOf(kind, factor.Code).Select(limit => new Figure(kind, factor.Code, limit.Measure, limit.Name, limit.Allowed, limit.Control))
                 )
         );
-        return TypedResults.Ok(
-            new OutletQuality(
+        return new OutletQuality(
                 outletId,
                 $"{duties.Outlet.Code} {duties.Outlet.Name}",
                 duties.Outlet.EnterpriseName,
@@ -168,8 +167,7 @@ internal static class ListQualityChecks
                 [.. figures],
                 rule.Rule.Document,
                 rule.Rule.TrustInChinese()
-            )
-        );
+            );
     }
 
     private static IQueryable<QualityCheck> Rows(MonitoringDb db, Filter filter) =>

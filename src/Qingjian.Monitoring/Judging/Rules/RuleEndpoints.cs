@@ -122,8 +122,8 @@ internal static class RuleEndpoints
         return InState(rows, query).ToPage(query, rows.CountBy(row => row.State).ToDictionary());
     }
 
-    private static Results<Ok<LawCheck>, ProblemHttpResult> LastCheck(Rulebook book) =>
-        book.LastCheck is { } check ? TypedResults.Ok(check) : Problems.NotFound();
+    private static Outcome<LawCheck> LastCheck(Rulebook book) =>
+        book.LastCheck is { } check ? check : Refusal.NotFound;
 
     private static async Task<Ok<List<RuleRow>>> Needed(
         MonitoringDb db,
@@ -171,7 +171,7 @@ internal static class RuleEndpoints
     private static List<RuleRow> InState(List<RuleRow> rows, ListQuery query) =>
         string.IsNullOrEmpty(query.State) ? rows : [.. rows.Where(row => row.State == query.State)];
 
-    private static async Task<Results<Ok<RuleFile>, ProblemHttpResult>> Read(
+    private static async Task<Outcome<RuleFile>> Read(
         string digest,
         MonitoringDb db,
         Rulebook book,
@@ -180,16 +180,14 @@ internal static class RuleEndpoints
         CancellationToken ct
     ) =>
         book.Find(digest) is { } rule && db.Caller.Reads(rule)
-            ? TypedResults.Ok(
-                new RuleFile(Row(rule, await confirmations.All(ct), Editions(db, book)), rule.Origin, rule.Note, law.TextOf(rule))
+            ? new RuleFile(Row(rule, await confirmations.All(ct), Editions(db, book)), rule.Origin, rule.Note, law.TextOf(rule))
                 {
                     Changed = book.ChangedInWords(rule),
                     Checked = rule.Checked,
                 }
-            )
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
-    private static async Task<Results<Ok<RuleRow>, ProblemHttpResult>> Confirm(
+    private static async Task<Outcome<RuleRow>> Confirm(
         string digest,
         Confirmation request,
         MonitoringDb db,
@@ -200,16 +198,16 @@ internal static class RuleEndpoints
     )
     {
         if (book.Find(digest) is not { } rule)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (string.IsNullOrWhiteSpace(request.Source))
-            return Refusal.OfField("source-missing", "source", "请写明对照的是哪份文件，例如：生态环境部公告2014年第35号原文。").ToProblem();
+            return Refusal.OfField("source-missing", "source", "请写明对照的是哪份文件，例如：生态环境部公告2014年第35号原文。");
         if (string.IsNullOrWhiteSpace(request.Note))
-            return Refusal.OfField("note-missing", "note", "请写明核对的内容和结论，例如：逐项核对表4各限值，与原文一致。").ToProblem();
+            return Refusal.OfField("note-missing", "note", "请写明核对的内容和结论，例如：逐项核对表4各限值，与原文一致。");
         var before = await db.Confirmations.FindAsync([digest], ct);
         if (before?.HasLapsed(book) == false)
             return Refusal
                 .Of("already-confirmed", $"“{rule.Title}”已由{before.PersonName}于{BeijingTime.ClockOf(before.ConfirmedAt):yyyy-MM-dd}确认，不需要再次确认。")
-                .ToProblem(StatusCodes.Status409Conflict);
+                .WithStatus(StatusCodes.Status409Conflict);
         var caller = db.Caller;
         if (before is not null)
             db.Confirmations.Remove(before);
@@ -232,7 +230,7 @@ internal static class RuleEndpoints
         );
         live.Raise("rules");
         live.Raise("inbox");
-        return TypedResults.Ok(Row(rule, await confirmations.All(ct), Editions(db, book)));
+        return Row(rule, await confirmations.All(ct), Editions(db, book));
     }
 
     private static LawEditions Editions(MonitoringDb db, Rulebook book) => new(book, db.Today);

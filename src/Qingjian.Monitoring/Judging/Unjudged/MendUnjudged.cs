@@ -24,31 +24,25 @@ internal static class MendUnjudged
         unjudged.MapPost("/resume", Resume).Requires(Permission.EditSources).WithSummary("恢复提醒没有判定的数据");
     }
 
-    private static async Task<Results<Ok<Mended>, ProblemHttpResult>> Register(
-        Chosen request,
-        FindUnjudged find,
-        TakeFactors take,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("verdicts")]
+    private static async Task<Outcome<Mended>> Register(Chosen request, FindUnjudged find, TakeFactors take, CancellationToken ct)
     {
         if (!(await Found(request.Ids, find, ct)).Try(out var subjects, out var why))
-            return why.ToProblem();
+            return why;
         if (await take.Of(subjects, confirmed: true, ct) is not (> 0 and var outlets))
-            return Refusal.Of("unjudged-no-factor", "所选排放口没有已有限值、等待登记的因子；请先指定执行标准或者登记限值。").ToProblem();
-        live.Raise("verdicts");
-        return TypedResults.Ok(new Mended(outlets));
+            return Refusal.Of("unjudged-no-factor", "所选排放口没有已有限值、等待登记的因子；请先指定执行标准或者登记限值。");
+        return new Mended(outlets);
     }
 
-    private static async Task<Results<Ok<Mended>, ProblemHttpResult>> Waive(
+    private static async Task<Outcome<Mended>> Waive(
         Waiver request,
         FindUnjudged find,
         MonitoringDb db,
         LiveSignals live,
         CancellationToken ct
-    ) => FormFields.Validate(request) is { } fault ? fault.ToProblem() : await Set(request.Ids, request.Reason.Trim(), find, db, live, ct);
+    ) => FormFields.Validate(request) is { } fault ? fault : await Set(request.Ids, request.Reason.Trim(), find, db, live, ct);
 
-    private static Task<Results<Ok<Mended>, ProblemHttpResult>> Resume(
+    private static Task<Outcome<Mended>> Resume(
         Chosen request,
         FindUnjudged find,
         MonitoringDb db,
@@ -57,7 +51,7 @@ internal static class MendUnjudged
     ) => Set(request.Ids, null, find, db, live, ct);
 
     // With a reason the factors that wait are waived; without one those that were waived wait again.
-    private static async Task<Results<Ok<Mended>, ProblemHttpResult>> Set(
+    private static async Task<Outcome<Mended>> Set(
         IReadOnlyList<string> ids,
         string? reason,
         FindUnjudged find,
@@ -67,7 +61,7 @@ internal static class MendUnjudged
     )
     {
         if (!(await Found(ids, find, ct)).Try(out var subjects, out var why))
-            return why.ToProblem();
+            return why;
         var rows = await db.Set<UnjudgedFactor>().Where(row => ids.Contains(row.SubjectId)).ToDictionaryAsync(row => (row.SubjectId, row.Code), ct);
         List<AuditRecord> audits = [];
         foreach (var one in subjects)
@@ -90,10 +84,10 @@ internal static class MendUnjudged
             );
         }
         if (audits.Count == 0)
-            return Refusal.Of("unjudged-done", "所选的行已经这样处理过了，请刷新页面。").ToProblem();
+            return Refusal.Of("unjudged-done", "所选的行已经这样处理过了，请刷新页面。");
         await db.CommitAll(audits, ct);
         live.Raise("verdicts");
-        return TypedResults.Ok(new Mended(audits.Count));
+        return new Mended(audits.Count);
     }
 
     private static async Task<Outcome<List<UnjudgedSubject>>> Found(IReadOnlyList<string> ids, FindUnjudged find, CancellationToken ct) =>

@@ -90,17 +90,16 @@ internal static class ListCards
         );
     }
 
-    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, Workflow<Card> workflow, CancellationToken ct)
+    private static async Task<Outcome<File>> Read(string id, MonitoringDb db, Workflow<Card> workflow, CancellationToken ct)
     {
         if (await Rows(db).FirstOrDefaultAsync(c => c.Id == id, ct) is not { } card)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var control = await db.Set<ControlOrder>().AsNoTracking().FirstOrDefaultAsync(order => order.CardId == id, ct);
         var restriction = control is null
             ? null
             : new Restriction(control.Id, control.Number, ControlWords.Measure(control.Measure, control.LimitShare), control.ToAt, control.LiftedAt);
         var steps = await db.Steps.AsNoTracking().Where(step => step.ObjectId == id).OrderBy(step => step.Position).ToListAsync(ct);
-        return TypedResults.Ok(
-            new File(
+        return new File(
                 View(card),
                 card.Measure,
                 restriction,
@@ -115,8 +114,7 @@ internal static class ListCards
                     )),
                 ],
                 await workflow.NextActions(card, ct)
-            )
-        );
+            );
     }
 
     private static Row View(Card c) =>

@@ -19,33 +19,24 @@ internal static class RunQuarter
 
     public static void Map(RouteGroupBuilder cards) => cards.MapPost("/runs", Handle).Requires(Permission.CheckOrders).WithSummary("进行黄红牌季度测算");
 
-    private static async Task<Results<Ok<Ran>, ProblemHttpResult>> Handle(
-        Request request,
-        MonitoringDb db,
-        Rulebook book,
-        CountQuarter count,
-        AmountRows amounts,
-        Workflow<Card> workflow,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("cards", "inbox")]
+    private static async Task<Outcome<Ran>> Handle(Request request, MonitoringDb db, Rulebook book, CountQuarter count, AmountRows amounts, Workflow<Card> workflow, CancellationToken ct)
     {
         if (request.Quarter is < 1 or > 4 || request.Year is < 2015 or > 2100)
-            return Refusal.OfField("quarter", "quarter", "请选择年份和第1至第4季度。").ToProblem();
+            return Refusal.OfField("quarter", "quarter", "请选择年份和第1至第4季度。");
         var today = db.Today;
         var first = new DateOnly(request.Year, request.Quarter * 3 - 2, 1);
         var end = first.AddMonths(3).AddDays(-1);
         if (first > today)
-            return Refusal.OfField("quarter-ahead", "quarter", "这个季度还没有开始，没有可测算的数据。").ToProblem();
+            return Refusal.OfField("quarter-ahead", "quarter", "这个季度还没有开始，没有可测算的数据。");
         if (book.CardsOn(end, LawPlaces.HoldsIn(db.Caller.DivisionCode)) is not { } rule)
             return Refusal
-                .Of("no-rule-on-day", $"{end:yyyy-MM-dd}本地没有施行中的黄红牌办法。本地有这项制度的，请到“系统管理 › 法规和规则 › 本地规则”导入。")
-                .ToProblem();
+                .Of("no-rule-on-day", $"{end:yyyy-MM-dd}本地没有施行中的黄红牌办法。本地有这项制度的，请到“系统管理 › 法规和规则 › 本地规则”导入。");
         var earlier = await db.Set<Card>().Where(card => card.Year == request.Year && card.Quarter == request.Quarter).ToListAsync(ct);
         if (earlier.Any(card => card.State is CardState.Approved or CardState.Published or CardState.Released))
             return Refusal
                 .Of("quarter-decided", $"{request.Year}年第{request.Quarter}季度已有审定或公布的名单，不能再测算。")
-                .ToProblem(StatusCodes.Status409Conflict);
+                .WithStatus(StatusCodes.Status409Conflict);
 
         var (year, quarter) = request.Quarter == 1 ? (request.Year - 1, 4) : (request.Year, request.Quarter - 1);
         var listed = (
@@ -139,9 +130,7 @@ internal static class RunQuarter
             ),
             ct
         );
-        live.Raise("cards");
-        live.Raise("inbox");
-        return TypedResults.Ok(new Ran(run, units.Count, yellow, red, end >= today));
+        return new Ran(run, units.Count, yellow, red, end >= today);
     }
 
     private static Card? Judge(

@@ -71,34 +71,26 @@ internal static class AnswerAlarm
         alarms.MapPost("/acknowledge", Several).Requires(Permission.StandDuty).WithSummary("批量处置警情");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
-        string id,
-        Request request,
-        MonitoringDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("duty")]
+    private static async Task<Refusal?> Handle([ById<MonitoringDb>] DutyAlarm alarm, Request request, MonitoringDb db, CancellationToken ct)
     {
-        if (await db.Alarms.FirstOrDefaultAsync(a => a.Id == id, ct) is not { } alarm)
-            return Problems.NotFound();
         if (await Answer(alarm, request.Note, db, ct) is { } why)
-            return why.ToProblem();
-        live.Raise("duty");
-        return TypedResults.NoContent();
+            return why;
+        return null;
     }
 
-    private static async Task<Results<Ok<Outcomes>, ProblemHttpResult>> Several(Together request, MonitoringDb db, LiveSignals live, CancellationToken ct)
+    [Signals("duty")]
+    private static async Task<Outcome<Outcomes>> Several(Together request, MonitoringDb db, CancellationToken ct)
     {
         if (request.Ids.Count is 0 or > MaxTogether)
-            return Refusal.OfField("alarms-chosen", "ids", $"请选择要处置的警情，一次最多{MaxTogether}条。").ToProblem();
+            return Refusal.OfField("alarms-chosen", "ids", $"请选择要处置的警情，一次最多{MaxTogether}条。");
         if (IsWritten(request.Note) is { } missing)
-            return missing.ToProblem();
+            return missing;
         var refused = new List<string>();
         var alarms = await db.Alarms.Where(a => request.Ids.Contains(a.Id)).OrderBy(a => a.Position).ToListAsync(ct);
         foreach (var alarm in alarms)
             refused.AddRange(await Answer(alarm, request.Note, db, ct) is { } why ? [why.Message] : []);
-        live.Raise("duty");
-        return TypedResults.Ok(new Outcomes(alarms.Count - refused.Count, [.. refused.Distinct()]));
+        return new Outcomes(alarms.Count - refused.Count, [.. refused.Distinct()]);
     }
 
     private static async Task<Refusal?> Answer(DutyAlarm alarm, string note, MonitoringDb db, CancellationToken ct)

@@ -59,19 +59,15 @@ internal static class HandOver
         handovers.MapPost("/{id}/take", TakeOver).Requires(Permission.StandDuty).WithSummary("接班");
     }
 
-    private static async Task<Results<Ok<RosterActions.Changed>, ProblemHttpResult>> GiveOver(
-        Give request,
-        MonitoringDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("duty")]
+    private static async Task<Outcome<RosterActions.Changed>> GiveOver(Give request, MonitoringDb db, CancellationToken ct)
     {
         if (await db.Shifts.AsNoTracking().FirstOrDefaultAsync(s => s.Id == request.ShiftId, ct) is not { } shift)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (MayGive(shift, db.Caller.PersonId, db.Now, await db.Handovers.AnyAsync(h => h.ShiftId == shift.Id, ct)) is { } why)
-            return why.ToProblem();
+            return why;
         if (request.Note.Trim().Length is 0 or > 4000)
-            return Refusal.OfField("note-missing", "note", "请写明本班情况，不超过4000字；没有特别情况也请写“无异常”。").ToProblem();
+            return Refusal.OfField("note-missing", "note", "请写明本班情况，不超过4000字；没有特别情况也请写“无异常”。");
         var handover = new DutyHandover
         {
             Id = NewId.Make(),
@@ -113,34 +109,26 @@ internal static class HandOver
             ),
             ct
         );
-        live.Raise("duty");
-        return TypedResults.Ok(new RosterActions.Changed(handover.Id, handover.Version));
+        return new RosterActions.Changed(handover.Id, handover.Version);
     }
 
-    private static async Task<Results<Ok<RosterActions.Changed>, ProblemHttpResult>> TakeOver(
-        string id,
-        Take request,
-        MonitoringDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("duty")]
+    private static async Task<Outcome<RosterActions.Changed>> TakeOver([ById<MonitoringDb>] DutyHandover handover, Take request, MonitoringDb db, CancellationToken ct)
     {
-        if (await db.Handovers.FirstOrDefaultAsync(h => h.Id == id, ct) is not { } handover)
-            return Problems.NotFound();
         var next = await db
             .Shifts.AsNoTracking()
             .Where(s => s.OrganisationId == handover.OrganisationId && s.FromAt >= handover.ToAt)
             .OrderBy(s => s.FromAt)
             .FirstOrDefaultAsync(ct);
         if (MayTake(handover, next, db.Caller.PersonId) is { } why)
-            return why.ToProblem();
+            return why;
         db.Entry(handover).Property(h => h.Version).OriginalValue = request.Version;
         (handover.TakenById, handover.TakenBy, handover.TakenAt, handover.TakenNote) = (db.Caller.PersonId, db.Caller.Name, db.Now, request.Note.Trim());
         await db.Commit(
             new AuditRecord(
                 "duty.take",
                 "duty-handover",
-                id,
+                handover.Id,
                 $"{handover.OrganisationName}{BeijingTime.ClockOf(handover.FromAt):M月d日}{handover.ShiftName}由{handover.TakenBy}接班"
             ).AddEvidence(
                 "case.step",
@@ -154,8 +142,7 @@ internal static class HandOver
             ),
             ct
         );
-        live.Raise("duty");
-        return TypedResults.Ok(new RosterActions.Changed(id, handover.Version));
+        return new RosterActions.Changed(handover.Id, handover.Version);
     }
 
     /// <summary>Pure: why a shift cannot be handed over now by this person; null when it can.</summary>

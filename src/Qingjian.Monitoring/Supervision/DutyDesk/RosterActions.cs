@@ -40,31 +40,26 @@ internal static class RosterActions
         shifts.MapPut("/{id}", Change).Requires(Permission.KeepRoster).WithSummary("修改一个班次");
     }
 
-    private static async Task<Results<Ok<Made>, ProblemHttpResult>> Generate(
-        Request request,
-        MonitoringDb db,
-        IOfficers officers,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("duty")]
+    private static async Task<Outcome<Made>> Generate(Request request, MonitoringDb db, IOfficers officers, CancellationToken ct)
     {
         if (await officers.Organisation(request.OrganisationId, ct) is not { } organisation)
-            return Refusal.OfField("organisation-unknown", "organisationId", "请选择值班单位。").ToProblem();
+            return Refusal.OfField("organisation-unknown", "organisationId", "请选择值班单位。");
         var area = DivisionScope.Prefix(organisation.Division);
         if (!area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.OfField("organisation-outside", "organisationId", "只能为本岗位管辖范围内的单位排班。").ToProblem();
+            return Refusal.OfField("organisation-outside", "organisationId", "只能为本岗位管辖范围内的单位排班。");
         if (!(await People(request.PersonIds, request.To, officers, ct)).Try(out var people, out var why))
-            return why.ToProblem();
+            return why;
         var turns = new List<PlanShifts.ShiftPattern>();
         foreach (var turn in request.Turns)
         {
             // The parser takes 24:00 for 00:00, which would begin the shift a day early.
             if (turn.Start == "24:00" || !TimeOnly.TryParseExact(turn.Start, "HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var start))
-                return Refusal.OfField("roster-turns", "turns", "班次的开始时间请写成 08:00 这样的时间。").ToProblem();
+                return Refusal.OfField("roster-turns", "turns", "班次的开始时间请写成 08:00 这样的时间。");
             turns.Add(new(turn.Name, start, turn.Hours));
         }
         if (!PlanShifts.Of(request.From, request.To, turns, people, request.PerShift).Try(out var planned, out why))
-            return why.ToProblem();
+            return why;
         var (first, last) = (planned.Min(shift => shift.From), planned.Max(shift => shift.To));
         if (
             await db
@@ -78,8 +73,7 @@ internal static class RosterActions
                     "roster-overlap",
                     "from",
                     $"{BeijingTime.ClockOf(there.FromAt):M月d日HH:mm}起已有班次（{there.Name}），请从没有排班的日子开始，或者逐班修改。"
-                )
-                .ToProblem();
+                );
         db.Shifts.AddRange(planned.Select(shift => Shift(organisation, shift, db.Caller.Name, db.Now)));
         await db.Commit(
             new AuditRecord(
@@ -90,8 +84,7 @@ internal static class RosterActions
             ),
             ct
         );
-        live.Raise("duty");
-        return TypedResults.Ok(new Made(planned.Count));
+        return new Made(planned.Count);
     }
 
     /// <summary>The row of a planned shift.</summary>
@@ -111,25 +104,17 @@ internal static class RosterActions
             EditedAt = now,
         };
 
-    private static async Task<Results<Ok<Changed>, ProblemHttpResult>> Change(
-        string id,
-        Edit request,
-        MonitoringDb db,
-        IOfficers officers,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("duty")]
+    private static async Task<Outcome<Changed>> Change([ById<MonitoringDb>] DutyShift shift, Edit request, MonitoringDb db, IOfficers officers, CancellationToken ct)
     {
-        if (await db.Shifts.FirstOrDefaultAsync(s => s.Id == id, ct) is not { } shift)
-            return Problems.NotFound();
         if (string.IsNullOrWhiteSpace(request.Reason))
-            return Refusal.OfField("reason-missing", "reason", "请写明换班的原因。").ToProblem();
+            return Refusal.OfField("reason-missing", "reason", "请写明换班的原因。");
         if (shift.ToAt <= db.Now)
-            return Refusal.Of("shift-over", "这个班次已经结束，不能再改。").ToProblem();
+            return Refusal.Of("shift-over", "这个班次已经结束，不能再改。");
         if (request.PersonIds.Count == 0)
-            return Refusal.OfField("roster-people", "personIds", "班次至少要有一人。").ToProblem();
+            return Refusal.OfField("roster-people", "personIds", "班次至少要有一人。");
         if (!(await People(request.PersonIds, BeijingTime.DayOf(shift.FromAt), officers, ct)).Try(out var people, out var why))
-            return why.ToProblem();
+            return why;
         db.Entry(shift).Property(s => s.Version).OriginalValue = request.Version;
         var before = string.Join("、", shift.People.Select(each => each.Name));
         (shift.People, shift.EditedBy, shift.EditedAt) = (people, db.Caller.Name, db.Now);
@@ -137,7 +122,7 @@ internal static class RosterActions
             new AuditRecord(
                 "duty.swap",
                 "duty-shift",
-                id,
+                shift.Id,
                 $"{shift.OrganisationName}{BeijingTime.ClockOf(shift.FromAt):M月d日}{shift.Name}：{before}换为{string.Join("、", people.Select(each => each.Name))}"
             )
             {
@@ -145,8 +130,7 @@ internal static class RosterActions
             },
             ct
         );
-        live.Raise("duty");
-        return TypedResults.Ok(new Changed(id, shift.Version));
+        return new Changed(shift.Id, shift.Version);
     }
 
     private static async Task<Outcome<IReadOnlyList<OnDuty>>> People(IReadOnlyList<string> ids, DateOnly last, IOfficers officers, CancellationToken ct)

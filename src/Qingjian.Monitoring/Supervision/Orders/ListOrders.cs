@@ -199,10 +199,10 @@ internal static class ListOrders
 
     private static Tabbed<SupervisionOrder> WithTabs(MonitoringDb db, ListQuery query, Filter filter) => new(Rows(db, query, filter), Tabs(db.Now));
 
-    private static Results<Ok<Words>, ProblemHttpResult> RuleWords(Rulebook book, TimeProvider clock) =>
+    private static Outcome<Words> RuleWords(Rulebook book, TimeProvider clock) =>
         book.SupervisionOn(BeijingTime.DayOf(clock.GetUtcNow())) is { } rule
-            ? TypedResults.Ok(new Words(rule.Causes, rule.Marks, rule.Levels, rule.Classes))
-            : Refusal.Of("no-supervision-rule", "没有载入电子督办规则，请联系系统管理员。").ToProblem();
+            ? new Words(rule.Causes, rule.Marks, rule.Levels, rule.Classes)
+            : Refusal.Of("no-supervision-rule", "没有载入电子督办规则，请联系系统管理员。");
 
     internal static Expression<Func<SupervisionOrder, bool>> Overdue(DateTimeOffset now) => o => OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now;
 

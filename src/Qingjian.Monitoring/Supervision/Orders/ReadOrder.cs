@@ -103,27 +103,16 @@ internal static class ReadOrder
 
     public static void Map(RouteGroupBuilder orders) => orders.MapGet("/{id}", Handle).Requires(Permission.ReadOrders).WithSummary("督办单详情");
 
-    private static async Task<Results<Ok<OrderFile>, ProblemHttpResult>> Handle(
-        string id,
-        MonitoringDb db,
-        Rulebook book,
-        IDivisions divisions,
-        DeliverOrder deliver,
-        FileStore files,
-        Workflow<SupervisionOrder> workflow,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<OrderFile>> Handle([ById<MonitoringDb>] SupervisionOrder o, MonitoringDb db, Rulebook book, IDivisions divisions, DeliverOrder deliver, FileStore files, Workflow<SupervisionOrder> workflow, CancellationToken ct)
     {
-        if (await db.Orders.AsNoTracking().FirstOrDefaultAsync(o => o.Id == id, ct) is not { } o)
-            return Problems.NotFound();
         var answers = await db
             .Answers.AsNoTracking()
-            .Where(a => a.OrderId == id)
+            .Where(a => a.OrderId == o.Id)
             .OrderByDescending(a => a.Position)
             .ThenByDescending(a => a.At)
             .ToListAsync(ct);
-        var deliveries = await db.Deliveries.AsNoTracking().Where(d => d.OrderId == id).OrderBy(d => d.At).ToListAsync(ct);
-        var steps = await db.Steps.AsNoTracking().Where(s => s.ObjectId == id).OrderByDescending(s => s.Position).ToListAsync(ct);
+        var deliveries = await db.Deliveries.AsNoTracking().Where(d => d.OrderId == o.Id).OrderBy(d => d.At).ToListAsync(ct);
+        var steps = await db.Steps.AsNoTracking().Where(s => s.ObjectId == o.Id).OrderByDescending(s => s.Position).ToListAsync(ct);
         var kept = (await files.Find([.. answers.SelectMany(a => a.FileIds).Distinct()], ct)).ToDictionary(f => f.Id);
         var rule = book.SupervisionOn(BeijingTime.DayOf(o.IssuedAt));
         var reached = new HashSet<string?>();
@@ -132,8 +121,7 @@ internal static class ReadOrder
                 reached.Add(delivery.To);
         var level = rule?.Levels.Where(l => l.Level == 0 || (l.Level <= o.Level && reached.Contains(EscalateOrder.WordOf(l.Level)))).MaxBy(l => l.Level);
         var next = await workflow.NextActions(o, ct);
-        return TypedResults.Ok(
-            new OrderFile(
+        return new OrderFile(
                 o.Id,
                 o.Number,
                 o.Version,
@@ -218,8 +206,7 @@ internal static class ReadOrder
                 [.. next.Where(each => each.Blocked is null).Select(each => each.Act)],
                 next,
                 await ImportedFiles(db, o, ct)
-            )
-        );
+            );
     }
 
     // They may hold the values of other firms.

@@ -8,7 +8,7 @@ internal static class ReceiveOrder
     public static void Map(RouteGroupBuilder orders) => orders.MapPost("/{id}/receive", Handle).Requires(Permission.ReadOrders).WithSummary("企业签收督办单");
 
     // An order grows while it is opened. Opening rests on no version of it, so it is simply noted on the newer one.
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(string id, MonitoringDb db, Workflow<SupervisionOrder> workflow, CancellationToken ct)
+    private static async Task<Refusal?> Handle(string id, MonitoringDb db, Workflow<SupervisionOrder> workflow, CancellationToken ct)
     {
         for (var tried = 1; ; tried++)
             try
@@ -21,22 +21,22 @@ internal static class ReceiveOrder
             }
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Receive(string id, MonitoringDb db, Workflow<SupervisionOrder> workflow, CancellationToken ct)
+    private static async Task<Refusal?> Receive(string id, MonitoringDb db, Workflow<SupervisionOrder> workflow, CancellationToken ct)
     {
         if (await db.Orders.FirstOrDefaultAsync(o => o.Id == id, ct) is not { } order)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var caller = db.Caller;
         var deliveries = await db.Deliveries.Where(delivery => delivery.OrderId == id && delivery.ReceivedAt == null).ToListAsync(ct);
         var mine = caller.EnterpriseId is not null
             ? deliveries.Where(delivery => delivery.To == "enterprise").ToList()
             : deliveries.Where(delivery => delivery.OrganisationId is { } organisation && organisation == caller.OrganisationId).ToList();
         if (mine.Count == 0)
-            return TypedResults.NoContent();
+            return null;
         foreach (var delivery in mine)
             (delivery.ReceivedAt, delivery.ReceivedBy) = (db.Now, caller.Name);
         if (caller.EnterpriseId is not null)
             (order.ReceivedAt, order.ReceivedBy) = (db.Now, caller.Name);
         await workflow.Commit(order, workflow.BeginChange(order, "receive", $"{mine[0].Name}签收", ct));
-        return TypedResults.NoContent();
+        return null;
     }
 }

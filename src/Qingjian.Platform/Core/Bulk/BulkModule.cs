@@ -46,10 +46,10 @@ internal static class BulkModule
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<BulkOptions> options, CancellationToken ct) =>
         TypedResults.Ok(new View(await settingsStore.StateOf(Group, ct), options.Value.ReadFirst));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsStore settingsStore, CancellationToken ct)
+    private static async Task<Refusal?> Set(Choice choice, SettingsStore settingsStore, CancellationToken ct)
     {
         if (choice.ReadFirst is < 0 or > MaxRead)
-            return Refusal.OfField("many-acts", "readFirst", $"请填写 0 至 {MaxRead} 之间的整数；填 0 表示不抽看。").ToProblem();
+            return Refusal.OfField("many-acts", "readFirst", $"请填写 0 至 {MaxRead} 之间的整数；填 0 表示不抽看。");
         var change = new SettingChange(choice.Version, $"随机抽看 {choice.ReadFirst} 件")
         {
             Values = { [$"{Section}:{nameof(BulkOptions.ReadFirst)}"] = $"{choice.ReadFirst}" },

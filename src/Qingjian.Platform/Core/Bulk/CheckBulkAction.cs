@@ -41,10 +41,10 @@ internal static class CheckBulkAction
 
     internal sealed record TextField(string Key, bool Required);
 
-    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(Request request, HttpContext http, PlatformDb db, CancellationToken ct)
+    public static async Task<Outcome<Answer>> Handle(Request request, HttpContext http, PlatformDb db, CancellationToken ct)
     {
         if (request.Ids.Count > Max)
-            return TooMany(Max, request.Ids.Count).ToProblem();
+            return TooMany(Max, request.Ids.Count);
         db.Caller = db.Caller.InAllPosts();
         var (services, ids) = (http.RequestServices, request.Ids.Distinct().ToList());
         var types = await db.Set<TurnRow>().Where(row => ids.Contains(row.ObjectId)).Select(row => row.ObjectType).Distinct().ToListAsync(ct);
@@ -68,7 +68,7 @@ internal static class CheckBulkAction
                 offers.Add(new(kind.StateMachine.Type, act.Name, act.Word, act.Usual, routes.Of(act.Row, db.Caller), asks, text, can, cannot, first));
             }
         }
-        return TypedResults.Ok(new Answer(versions, offers));
+        return new Answer(versions, offers);
     }
 
     public static Refusal TooMany(int max, int asked) => Refusal.Of("too-many-things", $"一次最多{max}项，现在是{asked}项。请缩小范围，分几次办理。");

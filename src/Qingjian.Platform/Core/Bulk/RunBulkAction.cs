@@ -24,15 +24,15 @@ internal static class RunBulkAction
     /// <param name="Untried">Ids of those that were not reached because the sign-in ran out or has to be confirmed; they can be sent again.</param>
     internal sealed record Answer(List<string> Done, List<string> Kept, List<NotDone> Refused, List<string> Untried);
 
-    public static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(Request request, HttpContext http, CallerContext caller, CancellationToken ct)
+    public static async Task<Outcome<Answer>> Handle(Request request, HttpContext http, CallerContext caller, CancellationToken ct)
     {
         if (request.Things.Count > Max)
-            return CheckBulkAction.TooMany(Max, request.Things.Count).ToProblem();
+            return CheckBulkAction.TooMany(Max, request.Things.Count);
         // It writes nothing itself: the route of each act finds the post that allows it.
         caller.Current = caller.Current.InAllPosts();
         var kind = http.RequestServices.GetServices<IBulkActions>().FirstOrDefault(each => each.StateMachine.Type == request.Type);
         if (kind?.Suits(request.Act, caller.Current) is not { } suits)
-            return Refusal.OfField("act-unknown", "act", "这类事项没有这个步骤，请刷新页面后再试。").ToProblem();
+            return Refusal.OfField("act-unknown", "act", "这类事项没有这个步骤，请刷新页面后再试。");
         if (!suits)
             return await AccessRules.Deny(http, caller.Current, $"无权批量办理 {request.Type}.{request.Act}");
         var answer = new Answer([], [], [], []);
@@ -53,11 +53,11 @@ internal static class RunBulkAction
                 answer.Refused.Add(NotDone.Of(entity.Id, why));
             // These are about the call, not the thing.
             else if (answer.Done.Count + answer.Kept.Count == 0)
-                return why.ToProblem(status);
+                return why.WithStatus(status);
             else
                 answer.Untried.Add(entity.Id);
         }
-        return TypedResults.Ok(answer);
+        return answer;
     }
 
     private static async Task<(int Status, Refusal? Why)> One(IBulkActions kind, Request request, Target entity, HttpContext http, CancellationToken ct)

@@ -1,7 +1,6 @@
 using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Storage;
-using Qingjian.Platform.Messaging.Live;
 
 namespace Qingjian.Platform.Core.Clocks;
 
@@ -47,20 +46,14 @@ public static class ClockHoldModule
     private static async Task<Ok<ClockState>> Read(WatchClockHold watch, MainDatabase database, CancellationToken ct) =>
         TypedResults.Ok(new ClockState(watch.Notice ?? (await StoredTime.Read(database, ct))?.Notice));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Confirm(
-        DateConfirmation request,
-        PlatformDb db,
-        WatchClockHold watch,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("clock")]
+    private static async Task<Refusal?> Confirm(DateConfirmation request, PlatformDb db, WatchClockHold watch, CancellationToken ct)
     {
         // A hold that began less than a second ago is recorded before its confirmation.
         await watch.Look(ct);
         if (await StoredTime.Confirm(db, request.Today, "", ct) is { } why)
-            return why.ToProblem();
+            return why;
         await watch.Look(ct);
-        live.Raise("clock");
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -1,5 +1,4 @@
 using Qingjian.Platform.Core.Access;
-using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Core.Workflows;
 using Qingjian.Platform.Documents.Masking;
@@ -55,7 +54,7 @@ internal sealed class AskCorrection(
 
     private sealed record Approval(string? Why, IReadOnlyList<Permission> Duties, IReadOnlyList<string> Names);
 
-    public static Task<Results<Ok<Previewed>, ProblemHttpResult>> Preview(Request request, AskCorrection input, CancellationToken ct) =>
+    public static Task<Outcome<Previewed>> Preview(Request request, AskCorrection input, CancellationToken ct) =>
         input.Run<Previewed>(
             request,
             preview: true,
@@ -63,7 +62,7 @@ internal sealed class AskCorrection(
             ct
         );
 
-    public static Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, AskCorrection input, CancellationToken ct) => input.Make(request, ct);
+    public static Task<Outcome<Asked>> Handle(Request request, AskCorrection input, CancellationToken ct) => input.Make(request, ct);
 
     /// <summary>Puts the line of each thing on its time line, as a part of the act that makes the correction.</summary>
     public static void Note(Correction correction, TriedCorrection tried, UnitOfWork work)
@@ -82,15 +81,15 @@ internal sealed class AskCorrection(
     private static List<CorrectionConsequence> Sorted(TriedCorrection tried) =>
         [.. tried.Run.Consequences.OrderBy(each => each.Kind != ConsequenceKind.Unlawful).ThenBy(each => each.Kind)];
 
-    private async Task<Results<Ok<Asked>, ProblemHttpResult>> Make(Request request, CancellationToken ct)
+    private async Task<Outcome<Asked>> Make(Request request, CancellationToken ct)
     {
         if (UserInput.Text(request.Reason).Length == 0)
-            return Refusal.OfField("reason-missing", "reason", $"请写明{request.Purpose.InChinese()}的理由，理由会留在办理记录里。").ToProblem();
+            return Refusal.OfField("reason-missing", "reason", $"请写明{request.Purpose.InChinese()}的理由，理由会留在办理记录里。");
         if (await files.Lacking(request.FileIds, ct) is { } lacking)
-            return lacking.ToProblem();
+            return lacking;
         // A refusal leaves no record, so it must not depend on what the mask hides. The preview, which does not mask, refuses first.
         var masked = await kinds.OfEntity(request.ObjectId, ct) is { StateMachine: { } stateMachine } && KeptLines.Types.Contains(stateMachine.Type);
-        if (masked && (await Preview(request, this, ct)).Result is ProblemHttpResult refused)
+        if (masked && (await Preview(request, this, ct)).Fault() is { } refused)
             return refused;
         return await Run<Asked>(request, preview: false, (workflow, tried, approval) => Keep(request, workflow, tried, approval, ct), ct);
     }
@@ -136,7 +135,7 @@ internal sealed class AskCorrection(
         return new(correction.Id, correction.State);
     }
 
-    private async Task<Results<Ok<TAnswer>, ProblemHttpResult>> Run<TAnswer>(
+    private async Task<Outcome<TAnswer>> Run<TAnswer>(
         Request request,
         bool preview,
         Func<Workflow<Correction>, TriedCorrection, Approval, Task<TAnswer>> finish,
@@ -144,24 +143,24 @@ internal sealed class AskCorrection(
     )
     {
         if (request.Reason?.Length > LongestReason || request.Values?.Count > MaxValues)
-            return Refusal.OfField("field-unfit", "reason", $"理由不超过{LongestReason}个字，一次更正不超过{MaxValues}项。").ToProblem();
+            return Refusal.OfField("field-unfit", "reason", $"理由不超过{LongestReason}个字，一次更正不超过{MaxValues}项。");
         if (await kinds.OfEntity(request.ObjectId, ct) is not { } kind)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var workflow = kind.DeskOf(services);
         try
         {
             var wish = new CorrectionWish(request.ObjectId, request.Purpose, request.Values ?? [], request.Declined ?? [], request.Reason ?? "");
             if (!(await kind.Try(services, NewId.Make(), wish with { IsPreview = preview }, approved: false, ct)).Try(out var tried, out var why))
-                return why.Code == CorrectionsModule.Missing ? Problems.NotFound() : why.ToProblem();
+                return why.Code == CorrectionsModule.Missing ? Refusal.NotFound : why;
             if (tried.Version != request.Version)
-                return Problems.ChangedByOther();
+                return Refusal.ChangedByOther;
             var waiting = workflow
                 .Db.Set<Correction>()
                 .IgnoreQueryFilters()
                 .Where(each => each.ObjectId == request.ObjectId && each.State == CorrectionState.Waiting);
             if (await waiting.Select(each => each.AskedBy).FirstOrDefaultAsync(ct) is { } asker)
-                return Refusal.Of("correction-waiting", $"{asker}的申请还在等待批准。请等它办完，或者由申请人取消后再提。").ToProblem();
-            return TypedResults.Ok(await finish(workflow, tried, await ApprovalOf(tried, workflow.Db.Caller, ct)));
+                return Refusal.Of("correction-waiting", $"{asker}的申请还在等待批准。请等它办完，或者由申请人取消后再提。");
+            return await finish(workflow, tried, await ApprovalOf(tried, workflow.Db.Caller, ct));
         }
         finally
         {

@@ -63,10 +63,10 @@ internal static class CorrectionSettings
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, IOptions<CorrectionOptions> options, CancellationToken ct) =>
         TypedResults.Ok(new View(await settingsStore.StateOf(Group, ct), options.Value.Approver));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsStore settingsStore, CancellationToken ct)
+    private static async Task<Refusal?> Set(Choice choice, SettingsStore settingsStore, CancellationToken ct)
     {
         if (!Enum.IsDefined(choice.Approver))
-            return Refusal.OfField("correction-approver", "approver", "请从列表中选择批准人。").ToProblem();
+            return Refusal.OfField("correction-approver", "approver", "请从列表中选择批准人。");
         var change = new SettingChange(choice.Version, choice.Approver.InChinese());
         change.Values[$"{Section}:{nameof(CorrectionOptions.Approver)}"] = $"{choice.Approver}";
         return await settingsStore.Save(Group, change, ct);

@@ -1,5 +1,4 @@
 using Qingjian.Platform.Core.Access;
-using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Core.Workflows;
 using static Qingjian.Platform.Core.Corrections.CorrectionState;
@@ -36,7 +35,7 @@ internal sealed class RefuseCorrection : EntityAction<Correction, ReasonRequest>
 /// <summary>批准: the correction is made anew on things as they stand now, and all of it is committed with the approval.</summary>
 internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider services) : EntityAction<Correction, EmptyRequest>
 {
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    public static async Task<Refusal?> Handle(
         string id,
         EmptyRequest request,
         PlatformDb db,
@@ -46,9 +45,9 @@ internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider 
     )
     {
         if (kinds.Of(await db.Set<Correction>().Where(each => each.Id == id).Select(each => each.ObjectType).FirstOrDefaultAsync(ct)) is not { } kind)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var answer = await kind.DeskOf(http.RequestServices).RunForUser<ApproveCorrection, EmptyRequest>(id, request, ct);
-        return answer.Try(out _, out var problem) ? TypedResults.NoContent() : problem;
+        return answer.Try(out _, out var problem) ? null : problem;
     }
 
     public override async Task<Refusal?> Guard(Correction entity, UnitOfWork work) =>

@@ -1,5 +1,4 @@
 using Qingjian.Platform.Core.Access;
-using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Lists;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Core.Workflows;
@@ -61,7 +60,7 @@ internal static class ListCorrections
         return rows.Where(each => each.AskedById == person || types.Contains(each.ObjectType) || (seconds && each.Approver == CorrectionSettings.Colleague));
     }
 
-    public static async Task<Results<Ok<EntityDetails<View>>, ProblemHttpResult>> One(
+    public static async Task<Outcome<EntityDetails<View>>> One(
         string id,
         PlatformDb db,
         CorrectionKinds kinds,
@@ -70,7 +69,7 @@ internal static class ListCorrections
     )
     {
         if (await Rows(db, kinds).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } one)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var row = new Row(one.Id, one.Division, one.Summary, one.Kind, one.Title, one.Cause, one.Reason, one.State, one.AskedBy, one.AskedAt, one.DecidedBy);
         // A correction may have removed a name that the mask had missed. While it waits, the old words still stand on the page of the thing.
         var kind = one.State == CorrectionState.Waiting || db.Caller.May(Permission.TriageClues) ? null : kinds.Of(one.ObjectType);
@@ -80,6 +79,6 @@ internal static class ListCorrections
         var touched = one.Touches.Split('|', StringSplitOptions.RemoveEmptyEntries).ToList();
         if (await db.WithheldVisits().AnyAsync(visit => touched.Contains(visit.ObjectId), ct))
             view = view with { Consequences = [], ApprovalWhy = null };
-        return TypedResults.Ok(new EntityDetails<View>(view, one.Version, await workflow.ReadHistory(one, ct), await workflow.NextActions(one, ct), []));
+        return new EntityDetails<View>(view, one.Version, await workflow.ReadHistory(one, ct), await workflow.NextActions(one, ct), []);
     }
 }

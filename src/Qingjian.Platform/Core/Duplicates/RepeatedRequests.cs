@@ -26,7 +26,7 @@ public static class RepeatedRequests
         if (isRefused || http.Request.Path.StartsWithSegments("/api/session"))
             return next(http);
         return key.Length < ShortestKey
-            ? BodyLimits.Refuse(http, Problems.Make(400, "bad-request", $"{Header} 应是至少{ShortestKey}个随机字符，例如一个 UUID。"))
+            ? BodyLimits.Refuse(http, Refusal.Of("bad-request", $"{Header} 应是至少{ShortestKey}个随机字符，例如一个 UUID。").WithStatus(400))
             : RunOnce(http, next, $"{caller.PersonId}\n{key}");
     }
 
@@ -103,5 +103,5 @@ public static class RepeatedRequests
         }
     }
 
-    private static ProblemHttpResult AnswerLost() => Problems.Make(409, "already-sent", "这项提交已经保存过，当时的答复没有送到。请刷新后核对，不要重复提交。");
+    private static Refusal AnswerLost() => Refusal.Of("already-sent", "这项提交已经保存过，当时的答复没有送到。请刷新后核对，不要重复提交。").WithStatus(409);
 }

@@ -2,7 +2,6 @@ using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Lists;
 using Qingjian.Platform.Core.Storage;
-using Qingjian.Platform.Messaging.Live;
 
 namespace Qingjian.Platform.Core.Events;
 
@@ -47,22 +46,16 @@ internal static class PendingEvents
         messages.MapPost("/{id:long}/retry", Retry).Requires(Permission.ManageSettings).WithSummary("立即重试一项后台处理");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Retry(
-        long id,
-        PlatformDb db,
-        IEnumerable<Subscription> subscriptions,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("facts")]
+    private static async Task<Refusal?> Retry(long id, PlatformDb db, IEnumerable<Subscription> subscriptions, CancellationToken ct)
     {
         if (await db.Outbox.SingleOrDefaultAsync(row => row.Position == id, ct) is not { } message)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (message.ToldAt is not null)
-            return Refusal.Of("fact-done", "这项处理已经完成，不需要再试。").ToProblem();
+            return Refusal.Of("fact-done", "这项处理已经完成，不需要再试。");
         message.NextAt = db.Now;
         await db.Commit(new AuditRecord("fact.retry", "fact", $"{id}", $"立即重试：{Show(message, Titles(subscriptions)).Undone}"), ct);
-        live.Raise("facts");
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static IQueryable<OutboxRow> Rows(PlatformDb db) => db.Outbox.AsNoTracking().Where(row => row.ToldAt == null && row.Attempts > 0);

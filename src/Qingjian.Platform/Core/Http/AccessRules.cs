@@ -26,12 +26,12 @@ public static class AccessRules
         where TBuilder : IEndpointConventionBuilder => endpoint.WithMetadata(new WholeInstallation());
 
     /// <summary>403 for want of a duty, with its record in the audit trail.</summary>
-    internal static async Task<ProblemHttpResult> Deny(HttpContext http, Caller caller, string why)
+    internal static async Task<Refusal> Deny(HttpContext http, Caller caller, string why)
     {
         var path = http.Request.Path.Value ?? "";
         var audit = new AuditRecord("access.denied", "endpoint", $"{http.Request.Method} {(path.Length > 200 ? path[..200] : path)}", "无权访问");
         await http.RequestServices.GetRequiredService<AuditTrail>().RecordRefusal(audit, why, http.RequestAborted);
-        return Problems.Make(403, "no-duty", $"当前岗位“{caller.PostTitle}”没有这项权限，请切换岗位或联系安全管理员。");
+        return Refusal.Of("no-duty", $"当前岗位“{caller.PostTitle}”没有这项权限，请切换岗位或联系安全管理员。").WithStatus(403);
     }
 
     internal static async Task Guard(HttpContext http, RequestDelegate next)
@@ -41,7 +41,7 @@ public static class AccessRules
             var caller = http.RequestServices.GetRequiredService<CallerContext>().Current;
             if (caller.Role is null)
             {
-                await Problems.Make(401, "signed-out", "您还没有登录，或登录已过期，请重新登录。").ExecuteAsync(http);
+                await Refusal.Of("signed-out", "您还没有登录，或登录已过期，请重新登录。").WithStatus(401).ExecuteAsync(http);
                 return;
             }
             if (!caller.May(permission))
@@ -58,7 +58,7 @@ public static class AccessRules
                     is { } narrow
             )
             {
-                await Problems.Make(403, narrow.Code, narrow.Message).ExecuteAsync(http);
+                await Refusal.Of(narrow.Code, narrow.Message).WithStatus(403).ExecuteAsync(http);
                 return;
             }
             if (HttpMethods.IsGet(http.Request.Method))

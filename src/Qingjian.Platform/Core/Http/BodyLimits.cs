@@ -27,16 +27,16 @@ public static class BodyLimits
 
     /// <summary>The refusal, which names the limit.</summary>
     /// <param name="most">The limit, where it is not the one that the server keeps for this request.</param>
-    internal static ProblemHttpResult TooLarge(HttpContext http, long? most = null)
+    internal static Refusal TooLarge(HttpContext http, long? most = null)
     {
         // The exception handler has taken the endpoint away.
         var endpoint = http.GetEndpoint() ?? http.Features.Get<IExceptionHandlerFeature>()?.Endpoint;
         var bytes = endpoint?.Metadata.GetMetadata<FileSizeLimit>()?.Largest ?? most ?? http.Features.Get<IHttpMaxRequestBodySizeFeature>()?.MaxRequestBodySize;
-        return Problems.Make(413, "too-large", $"提交的内容超过上限（{(bytes >= 1 << 20 ? $"{bytes >> 20} MB" : $"{bytes >> 10} KB")}），请压缩或分次提交。");
+        return Refusal.Of("too-large", $"提交的内容超过上限（{(bytes >= 1 << 20 ? $"{bytes >> 20} MB" : $"{bytes >> 10} KB")}），请压缩或分次提交。").WithStatus(413);
     }
 
     /// <summary>Answers without reading the body.</summary>
-    internal static Task Refuse(HttpContext http, ProblemHttpResult problem)
+    internal static Task Refuse(HttpContext http, Refusal problem)
     {
         // The server then throws the rest away for a few seconds. Under a limit it would cut the line, and the sender would never read the answer.
         if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
@@ -46,7 +46,7 @@ public static class BodyLimits
 
     internal static Task GuardAddress(HttpContext http, RequestDelegate next) =>
         (http.Request.Path.Value?.Length ?? 0) + (http.Request.QueryString.Value?.Length ?? 0) > LongestAddress
-            ? Refuse(http, Problems.Make(414, "address-too-long", "搜索词或者筛选条件太长，请缩短后再试。"))
+            ? Refuse(http, Refusal.Of("address-too-long", "搜索词或者筛选条件太长，请缩短后再试。").WithStatus(414))
             : next(http);
 
     internal static async Task Guard(HttpContext http, RequestDelegate next)

@@ -24,7 +24,7 @@ public static class RateLimits
             async (context, next) =>
             {
                 using var lease = limiter.AttemptAcquire(context.HttpContext);
-                return lease.IsAcquired ? await next(context) : Problems.Make(429, "too-many", words);
+                return lease.IsAcquired ? await next(context) : Refusal.Of("too-many", words).WithStatus(429).ToProblem();
             }
         );
     }

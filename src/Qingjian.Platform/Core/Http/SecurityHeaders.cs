@@ -59,6 +59,6 @@ internal static class SecurityHeaders
         var advice = foreign
             ? "请刷新页面再试；一直这样的，请系统管理员检查代理服务器的设置。"
             : "请刷新页面再试；程序调用时，请带上 Authorization 或者 X-Requested-With: qingjian 请求头。";
-        return Problems.Make(403, "foreign-origin", $"请求不是从本系统页面发出的，已拒绝。{advice}").ExecuteAsync(http);
+        return Refusal.Of("foreign-origin", $"请求不是从本系统页面发出的，已拒绝。{advice}").WithStatus(403).ExecuteAsync(http);
     }
 }

@@ -20,61 +20,44 @@ internal sealed class UnhandledErrors(ILogger<UnhandledErrors> log) : IException
             return true;
         var answer = exception switch
         {
-            DbUpdateConcurrencyException => Problems.ChangedByOther(),
+            DbUpdateConcurrencyException => Refusal.ChangedByOther,
             // Two people entered the same thing at once, and a key or a unique index stopped the second.
             DbUpdateException
             {
                 InnerException: SqliteException { SqliteExtendedErrorCode: KeyInSqlite or UniqueInSqlite }
                     or PostgresException { SqlState: PostgresErrorCodes.UniqueViolation }
-            } => Problems.Make(409, "changed-by-other", "同样的内容刚被登记，这次没有保存。请刷新后核对，不要重复登记。"),
+            } => Refusal.Of("changed-by-other", "同样的内容刚被登记，这次没有保存。请刷新后核对，不要重复登记。").WithStatus(409),
             // The second: a text from a place that the guard does not see was searched for.
             _ when exception.GetBaseException() is UnfitTextException or PostgresException { SqlState: PostgresErrorCodes.CharacterNotInRepertoire } =>
-                Problems.Make(400, "bad-request", "提交的内容里有不能保存的控制字符或者残缺的字符。请删去从别处粘贴来的部分，重新输入。"),
+                Refusal.Of("bad-request", "提交的内容里有不能保存的控制字符或者残缺的字符。请删去从别处粘贴来的部分，重新输入。").WithStatus(400),
             // No refusal of what was sent: a phone or another program sends it again later.
-            ClockHeldException => Problems.Make(503, "clock-held", exception.Message),
-            RefusedException refused => refused.Refusal.ToProblem(),
+            ClockHeldException => Refusal.Of("clock-held", exception.Message).WithStatus(503),
+            RefusedException refused => refused.Refusal,
             BadHttpRequestException { StatusCode: 413 } => BodyLimits.TooLarge(httpContext),
-            BadHttpRequestException bad when Where(bad) is { } field => Problems.Make(
-                bad.StatusCode,
-                "bad-request",
-                $"提交的内容无法读懂：请检查必填项、数字和日期的写法（{field}）。",
-                new Dictionary<string, string[]> { [field] = ["没有填写、写法不对，或者不该有这一项。"] }
-            ),
-            BadHttpRequestException bad => Problems.Make(bad.StatusCode, "bad-request", "提交的内容无法读懂：请检查必填项、数字和日期的写法。"),
+            BadHttpRequestException bad when Where(bad) is { } field => new Refusal("bad-request", $"提交的内容无法读懂：请检查必填项、数字和日期的写法（{field}）。", new Dictionary<string, string[]> { [field] = ["没有填写、写法不对，或者不该有这一项。"] }).WithStatus(bad.StatusCode),
+            BadHttpRequestException bad => Refusal.Of("bad-request", "提交的内容无法读懂：请检查必填项、数字和日期的写法。").WithStatus(bad.StatusCode),
             // The first and the last day of the calendar can be typed, and nothing can be reckoned from them.
-            ArgumentOutOfRangeException { TargetSite: { } thrower } when IsOfCalendar(thrower) => Problems.Make(
-                400,
-                "bad-request",
-                "日期太早或者太晚，无法计算。请核对年份。"
-            ),
-            _ when httpContext.RequestServices.GetService<MainDatabase>() is { Damage.IsFound: true } => DatabaseDamage.Refusal.ToProblem(503),
+            ArgumentOutOfRangeException { TargetSite: { } thrower } when IsOfCalendar(thrower) => Refusal.Of("bad-request",
+                "日期太早或者太晚，无法计算。请核对年份。").WithStatus(400),
+            _ when httpContext.RequestServices.GetService<MainDatabase>() is { Damage.IsFound: true } => DatabaseDamage.Refusal.WithStatus(503),
             // Its own words may name a logger of another area.
-            DamagedDataException => Problems.Make(
-                500,
-                "data-damaged",
-                $"这段时间有数据在磁盘上损坏，不能读取。请改查其他时段，并请系统管理员从备份恢复（编号 {httpContext.TraceIdentifier}）。"
-            ),
-            _ when LostKeyException.Caused(exception) => Problems.Make(
-                503,
-                "key-lost",
-                "服务器上的密封密钥丢失，加密保存的内容暂时读不出来，数据本身还在。请系统管理员打开“系统健康”，按提示从备份放回密钥。"
-            ),
-            DiskReserveException => Problems.DiskReserved(),
-            _ when exception.IsDiskFull() => Problems.Make(507, "disk-full", "服务器的磁盘已满，这次没有保存。请保留原件，告诉系统管理员腾出空间后再试。"),
-            _ when exception.IsStoreAway() => Problems.Make(
-                503,
-                "store-away",
+            DamagedDataException => Refusal.Of("data-damaged",
+                $"这段时间有数据在磁盘上损坏，不能读取。请改查其他时段，并请系统管理员从备份恢复（编号 {httpContext.TraceIdentifier}）。").WithStatus(500),
+            _ when LostKeyException.Caused(exception) => Refusal.Of("key-lost",
+                "服务器上的密封密钥丢失，加密保存的内容暂时读不出来，数据本身还在。请系统管理员打开“系统健康”，按提示从备份放回密钥。").WithStatus(503),
+            DiskReserveException => Problems.DiskReserved,
+            _ when exception.IsDiskFull() => Refusal.Of("disk-full", "服务器的磁盘已满，这次没有保存。请保留原件，告诉系统管理员腾出空间后再试。").WithStatus(507),
+            _ when exception.IsStoreAway() => Refusal.Of("store-away",
                 HttpMethods.IsGet(httpContext.Request.Method) || httpContext.Request.Path == "/api/session"
                     ? $"数据库暂时不能使用，系统正在自动重连。请稍后刷新；几分钟后仍不恢复，请告诉系统管理员（编号 {httpContext.TraceIdentifier}）。"
-                    : "数据库暂时不能使用，还不能确定这一步是否办成。请稍后先刷新核对，再决定是否重试。"
-            ),
-            _ => Problems.Make(500, "broken", $"系统出错，已记录（编号 {httpContext.TraceIdentifier}）。请稍后再试；反复出现请告诉系统管理员。"),
+                    : "数据库暂时不能使用，还不能确定这一步是否办成。请稍后先刷新核对，再决定是否重试。").WithStatus(503),
+            _ => Refusal.Of("broken", $"系统出错，已记录（编号 {httpContext.TraceIdentifier}）。请稍后再试；反复出现请告诉系统管理员。").WithStatus(500),
         };
-        if (answer.StatusCode >= 500 && exception is not ClockHeldException)
+        if (answer.Status >= 500 && exception is not ClockHeldException)
             log.LogError(exception, "Request {TraceIdentifier} broke.", httpContext.TraceIdentifier);
         // The framework has cleared the answer, with its headers.
         SecurityHeaders.Put(httpContext);
-        if (answer.StatusCode == StatusCodes.Status503ServiceUnavailable)
+        if (answer.Status == StatusCodes.Status503ServiceUnavailable)
             httpContext.Response.Headers.RetryAfter = SecondsUntilRetry;
         await answer.ExecuteAsync(httpContext);
         return true;

@@ -36,7 +36,7 @@ public sealed partial class ListDefinition<T, TRow>
         group
             .MapGet(
                 $"{path.TrimEnd('/')}/export",
-                async Task<Results<FileStreamHttpResult, ProblemHttpResult>> (
+                async Task<Outcome<FileStreamHttpResult>> (
                     [AsParameters] ListQuery query,
                     [AsParameters] TFilter filter,
                     [AsParameters] SheetRequest sheet,
@@ -48,7 +48,7 @@ public sealed partial class ListDefinition<T, TRow>
                     var ticked = string.IsNullOrEmpty(only) || RowId is null ? null : only.Split(',');
                     sheet.Progress.Title = Title;
                     if (!(await ReadAll(from, tabs, ticked, call)).Try(out var all, out var why))
-                        return why.ToProblem();
+                        return why;
                     all = Among(all, ticked);
                     sheet.Progress.Total = all.Count;
                     var head = Head is null ? new(Title, query.Scope) : (ExportHead)(await call.Call(Head))!;
@@ -60,7 +60,7 @@ public sealed partial class ListDefinition<T, TRow>
         return group
             .MapGet(
                 path,
-                async Task<Results<Ok<Page<TRow>>, ProblemHttpResult>> (
+                async Task<Outcome<Page<TRow>>> (
                     [AsParameters] ListQuery query,
                     [AsParameters] TFilter filter,
                     bool? cells,
@@ -71,14 +71,12 @@ public sealed partial class ListDefinition<T, TRow>
                         out var page,
                         out var why
                     )
-                        ? TypedResults.Ok(
-                            page with
+                        ? page with
                             {
                                 Items = [.. page.Items.Select(caller.Shown)],
                                 Cells = cells == true ? columns.CellsOf(page.Items) : page.Cells,
                             }
-                        )
-                        : why.ToProblem()
+                        : why
             )
             .Requires(Reads)
             .WithSummary($"列出{Title}")

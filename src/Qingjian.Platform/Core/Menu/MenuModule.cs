@@ -99,25 +99,25 @@ internal static class MenuModule
         );
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Keep(NewFavourites request, PlatformDb db, CancellationToken ct)
+    private static async Task<Refusal?> Keep(NewFavourites request, PlatformDb db, CancellationToken ct)
     {
         List<string> paths = [.. request.Paths.Distinct()];
         if (paths.Count > MaxFavourites)
-            return Refusal.OfField("favourites-many", "paths", $"常用功能最多{MaxFavourites}项，请先移出不常用的。").ToProblem();
+            return Refusal.OfField("favourites-many", "paths", $"常用功能最多{MaxFavourites}项，请先移出不常用的。");
         if (paths.Exists(path => path is not ['/', ..] || path.Length > LongestPath))
-            return Refusal.OfField("favourites-path", "paths", "常用功能须是本系统的页面，请在“全部功能”中选择。").ToProblem();
+            return Refusal.OfField("favourites-path", "paths", "常用功能须是本系统的页面，请在“全部功能”中选择。");
         var person = db.Caller.PersonId;
         if (await db.Set<Favourites>().FirstOrDefaultAsync(row => row.Id == person, ct) is not { } kept)
             db.Add(kept = new() { Id = person });
         kept.Paths = paths;
         await db.Commit(new AuditRecord("menu.favourites", "account", person, $"设置常用功能{paths.Count}项"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static async Task<Ok<PartsView>> ShowParts(SettingsStore settingsStore, IConfiguration now, CancellationToken ct) =>
         TypedResults.Ok(new PartsView(await settingsStore.StateOf(Parts, ct), Off(now)));
 
-    private static Task<Results<NoContent, ProblemHttpResult>> SetParts(NewParts request, SettingsStore settingsStore, CancellationToken ct)
+    private static Task<Refusal?> SetParts(NewParts request, SettingsStore settingsStore, CancellationToken ct)
     {
         var off = Enum.GetValues<Part>().Intersect(request.Off).ToList();
         var said = off.Count == 0 ? "全部启用" : string.Join("、", off.Select(part => part.InChinese()));

@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Core.Overview;
 /// <summary>总览: the numbers of every room that the caller's post may see, each with the way to its rows.</summary>
 internal static class OverviewEndpoint
 {
-    public static void Map(IEndpointRouteBuilder app) => app.MapGet("/api/overview", Handle).Requires(Permission.SignedIn).WithTags("overview").WithSummary("总览");
+    public static void Map(IEndpointRouteBuilder app) => app.MapGroup("/api").MapGet("/overview", Handle).Requires(Permission.SignedIn).WithTags("overview").WithSummary("总览");
 
     private static async Task<Ok<Overview>> Handle(
         IEnumerable<IOverviewSource> sources,

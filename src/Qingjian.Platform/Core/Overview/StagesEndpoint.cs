@@ -10,7 +10,7 @@ internal static class StagesEndpoint
     private const int Days = 90;
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGet("/api/overview/stages", Handle).Requires(Permission.SignedIn).WithTags("overview").WithSummary("从督办到处罚各环节的数量");
+        app.MapGroup("/api").MapGet("/overview/stages", Handle).Requires(Permission.SignedIn).WithTags("overview").WithSummary("从督办到处罚各环节的数量");
 
     private static async Task<Ok<IReadOnlyList<Stage>>> Handle(
         IEnumerable<IStageSource> sources,

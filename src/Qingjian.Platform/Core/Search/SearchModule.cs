@@ -89,7 +89,7 @@ public static class SearchModule
             .AddScoped<MatterSearch>();
 
     internal static void MapMatterSearch(this IEndpointRouteBuilder app) =>
-        app.MapGet("/api/search/matters", (string? q, int? max, MatterSearch search, CancellationToken ct) =>
+        app.MapGroup("/api").MapGet("/search/matters", (string? q, int? max, MatterSearch search, CancellationToken ct) =>
                 search.Find(q, Math.Clamp(max ?? Usual, 1, Max), ct)
             )
             .Requires(Permission.SignedIn)

@@ -1,4 +1,3 @@
-using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Messaging.Live;
 using Qingjian.Platform.Operations.Cluster;
@@ -42,18 +41,17 @@ public sealed class SettingsStore
     public string? FixedBy(string key) => stored.FixedBy([key]);
 
     /// <summary>Why a change would not be stored whatever its values; for a form that does costly work first.</summary>
-    public async Task<ProblemHttpResult?> Barred(SettingGroup group, long version, CancellationToken ct) =>
+    public async Task<Refusal?> Barred(SettingGroup group, long version, CancellationToken ct) =>
         await StateOf(group, ct) switch
         {
             { FixedBy: { } source } => Refusal
-                .Of("setting-fixed", $"{group.Title}已由{source} 指定，不能在页面上修改。请在那里修改，或者删去它并重启。")
-                .ToProblem(),
-            var state when state.Version != version => Problems.ChangedByOther(),
+                .Of("setting-fixed", $"{group.Title}已由{source} 指定，不能在页面上修改。请在那里修改，或者删去它并重启。"),
+            var state when state.Version != version => Refusal.ChangedByOther,
             _ => null,
         };
 
     /// <summary>One audited act.</summary>
-    public async Task<Results<NoContent, ProblemHttpResult>> Save(SettingGroup group, SettingChange change, CancellationToken ct)
+    public async Task<Refusal?> Save(SettingGroup group, SettingChange change, CancellationToken ct)
     {
         if (await Barred(group, change.Version, ct) is { } barred)
             return barred;
@@ -68,7 +66,7 @@ public sealed class SettingsStore
         stored.Take([Open(row, box)]);
         news.Notify(StoredSettings.Topic);
         live.Raise(StoredSettings.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 
     /// <summary>Puts what is stored in force in this program.</summary>

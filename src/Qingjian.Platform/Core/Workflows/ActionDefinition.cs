@@ -173,15 +173,15 @@ internal class UserActionDefinition<T, TState, TAction, TRequest>(StateMachine<T
             ? group.MapMethods(
                 pattern,
                 [method],
-                async Task<Results<NoContent, ProblemHttpResult>> (string id, TRequest request, Workflow<T> workflow, CancellationToken ct) =>
-                    (await workflow.RunForUser(this, id, request, ct)).Try(out _, out var problem) ? TypedResults.NoContent() : problem
+                async Task<Refusal?> (string id, TRequest request, Workflow<T> workflow, CancellationToken ct) =>
+                    (await workflow.RunForUser(this, id, request, ct)).Try(out _, out var problem) ? null : problem
             )
             : group.MapMethods(
                 pattern,
                 [method],
-                async Task<Results<Ok<TAnswer>, ProblemHttpResult>> (string id, TRequest request, Workflow<T> workflow, CancellationToken ct) =>
+                async Task<Outcome<TAnswer>> (string id, TRequest request, Workflow<T> workflow, CancellationToken ct) =>
                     (await workflow.RunForUser(this, id, request, ct)).Try(out var done, out var problem)
-                        ? TypedResults.Ok(await answer(done.Thing, done.Work))
+                        ? await answer(done.Entity, done.Work)
                         : problem
             );
         route.Requires(permission).WithMetadata(new DeclaredAction($"{stateMachine.AuditPrefix}.{Name}", Act)).WithSummary($"{stateMachine.Label}：{Label}");

@@ -9,13 +9,6 @@ using Qingjian.Platform.Documents.Papers.Templates;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>The request body of an act (a command).</summary>
-public interface IRequest
-{
-    /// <summary>Version the page was shown; another one now is a 409.</summary>
-    long Version { get; }
-}
-
 /// <summary>An act that needs a reason: empty, it is refused before anything else is looked at.</summary>
 public interface IHasReason
 {

@@ -20,10 +20,9 @@ public sealed record EntityDetails<TRow>(TRow Thing, long Version, IReadOnlyList
         group
             .MapGet(
                 "/{id}",
-                async Task<Results<Ok<EntityDetails<TRow>>, ProblemHttpResult>> (string id, Workflow<T> workflow, CallerContext caller, CancellationToken ct) =>
+                async Task<Outcome<EntityDetails<TRow>>> (string id, Workflow<T> workflow, CallerContext caller, CancellationToken ct) =>
                     await workflow.All.FirstOrDefaultAsync(entity => entity.Id == id, ct) is { } entity
-                        ? TypedResults.Ok(
-                            new EntityDetails<TRow>(
+                        ? new EntityDetails<TRow>(
                                 caller.Shown(view(entity)),
                                 entity.Version,
                                 await workflow.ReadHistory(entity, ct),
@@ -33,8 +32,7 @@ public sealed record EntityDetails<TRow>(TRow Thing, long Version, IReadOnlyList
                             {
                                 Running = runs?.Invoke(entity) ?? entity.DescribeForInbox().Entries.Any(entry => entry.Due is not null),
                             }
-                        )
-                        : Problems.NotFound()
+                        : Refusal.NotFound
             )
             .Requires(reads)
             .WithMetadata(SearchedByTitle.Of<T>())

@@ -10,7 +10,7 @@ internal static class PreviewAction
     /// <summary>How the desk of one kind of thing is asked, with the id of the thing, the name of the act and its body.</summary>
     internal sealed record Kind(
         string Type,
-        Func<HttpContext, string, string, JsonElement, Task<Results<Ok<IReadOnlyList<ReadPaper.PaperSheet>>, ProblemHttpResult>>> Ask
+        Func<HttpContext, string, string, JsonElement, Task<Outcome<IReadOnlyList<ReadPaper.PaperSheet>>>> Ask
     );
 
     public static Kind Of<T>(StateMachine<T> stateMachine)
@@ -24,9 +24,9 @@ internal static class PreviewAction
     public static string PathOf(string type, string id, string act) => $"/api/previews/{type}/{id}/{act}";
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapPost("/api/previews/{type}/{id}/{act}", Handle).WithTags("papers").Requires(ReadPaper.Reads).WithSummary("预览任一事项的一个步骤将出具的文书");
+        app.MapGroup("/api").MapPost("/previews/{type}/{id}/{act}", Handle).WithTags("papers").Requires(ReadPaper.Reads).WithSummary("预览任一事项的一个步骤将出具的文书");
 
-    private static async Task<Results<Ok<IReadOnlyList<ReadPaper.PaperSheet>>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<IReadOnlyList<ReadPaper.PaperSheet>>> Handle(
         string type,
         string id,
         string act,
@@ -35,5 +35,5 @@ internal static class PreviewAction
     ) =>
         http.RequestServices.GetServices<Kind>().FirstOrDefault(kind => kind.Type == type) is { } found
             ? await found.Ask(http, id, act, body)
-            : Problems.NotFound();
+            : Refusal.NotFound;
 }

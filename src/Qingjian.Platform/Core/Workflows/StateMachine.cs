@@ -1,4 +1,5 @@
 using Qingjian.Platform.Core.Access;
+using Qingjian.Platform.Core.Http;
 
 namespace Qingjian.Platform.Core.Workflows;
 

@@ -189,30 +189,30 @@ public sealed partial class Workflow<T>
     /// <param name="id">Id of the thing; one beyond the caller's area is a 404.</param>
     /// <param name="request">What is asked; the version counts where it is an <see cref="IRequest"/>.</param>
     /// <param name="ct">Cancels.</param>
-    public Task<Answer> RunForUser<TAction, TRequest>(string id, TRequest request, CancellationToken ct)
+    public Task<Outcome<(T Entity, UnitOfWork Work)>> RunForUser<TAction, TRequest>(string id, TRequest request, CancellationToken ct)
         where TAction : EntityAction<T, TRequest>
         where TRequest : notnull => RunForUser<TAction, TRequest>(id, null, request, ct);
 
     /// <summary>The same on a part of the thing; null where there is no such part, which the act then says.</summary>
-    public async Task<Answer> RunForUser<TAction, TRequest>(string id, object? part, TRequest request, CancellationToken ct)
+    public async Task<Outcome<(T Entity, UnitOfWork Work)>> RunForUser<TAction, TRequest>(string id, object? part, TRequest request, CancellationToken ct)
         where TAction : EntityAction<T, TRequest>
-        where TRequest : notnull => await Find(id, ct) is { } entity ? await RunForUser(stateMachine.FindAction(typeof(TAction), entity), entity, part, request, ct) : new(Problems.NotFound());
+        where TRequest : notnull => await Find(id, ct) is { } entity ? await RunForUser(stateMachine.FindAction(typeof(TAction), entity), entity, part, request, ct) : Refusal.NotFound;
 
-    internal async Task<Answer> RunForUser(ActionDefinition<T> row, string id, IRequest request, CancellationToken ct) =>
-        await Find(id, ct) is { } entity ? await RunForUser(row, entity, null, request, ct) : new(Problems.NotFound());
+    internal async Task<Outcome<(T Entity, UnitOfWork Work)>> RunForUser(ActionDefinition<T> row, string id, IRequest request, CancellationToken ct) =>
+        await Find(id, ct) is { } entity ? await RunForUser(row, entity, null, request, ct) : Refusal.NotFound;
 
-    private async Task<Answer> RunForUser(ActionDefinition<T> row, T entity, object? part, object request, CancellationToken ct)
+    private async Task<Outcome<(T Entity, UnitOfWork Work)>> RunForUser(ActionDefinition<T> row, T entity, object? part, object request, CancellationToken ct)
     {
         db.StandFor(entity);
         var shown = db.IsSigning ? entity.Version : (request as IRequest)?.Version ?? entity.Version;
         if (!row.IsAllowedFor(entity))
-            return new((await Closed(row, entity, ct)).ToProblem());
+            return await Closed(row, entity, ct);
         if (entity.Version != shown)
-            return new(Problems.ChangedByOther());
+            return Refusal.ChangedByOther;
         db.ExpectVersion(entity, shown);
         await TakePost(row, entity, part, ct);
         var (work, refused) = await RunAndCommit(row, entity, part, request, ct);
-        return refused is null ? new(entity, work) : new(refused.ToProblem());
+        return refused is null ? (entity, work) : refused;
     }
 
     /// <summary>The papers that an act would issue now. It runs whole, and everything it changed is forgotten: no number is taken.</summary>
@@ -221,7 +221,7 @@ public sealed partial class Workflow<T>
     /// <param name="body">What would be sent with the act.</param>
     /// <param name="json">How bodies are read.</param>
     /// <param name="ct">Cancels.</param>
-    internal async Task<Results<Ok<IReadOnlyList<ReadPaper.PaperSheet>>, ProblemHttpResult>> Preview(
+    internal async Task<Outcome<IReadOnlyList<ReadPaper.PaperSheet>>> Preview(
         string id,
         string act,
         JsonElement body,
@@ -231,14 +231,14 @@ public sealed partial class Workflow<T>
     {
         var rows = stateMachine.Actions.Where(row => row.Previews && Camel(row.Name) == act && row.Suits(db.Caller.InAllPosts())).ToList();
         if (await Find(id, ct) is not { } entity || (rows.Find(row => row.IsAllowedFor(entity)) ?? rows.FirstOrDefault()) is not { } row)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         await TakePost(row, entity, null, ct);
         var work = WorkOn(entity, row.Name, row.Label, ct);
         try
         {
             return await Try(row, entity, row.Read(body, json), work) is { } why
-                ? why.ToProblem()
-                : TypedResults.Ok<IReadOnlyList<ReadPaper.PaperSheet>>([
+                ? why
+                : (IReadOnlyList<ReadPaper.PaperSheet>)[
                     .. work.Papers.Select(paper =>
                         ReadPaper.PaperSheet.Of(PaperContent.FromJson(paper.Content)) with
                         {
@@ -247,7 +247,7 @@ public sealed partial class Workflow<T>
                             Margins = null,
                         }
                     ),
-                ]);
+                ];
         }
         finally
         {
@@ -403,22 +403,4 @@ public sealed partial class Workflow<T>
 
     internal static string Camel(string name) =>
         string.Concat(name.Split('-').Select((part, at) => at == 0 ? part : char.ToUpperInvariant(part[0]) + part[1..]));
-
-    /// <summary>The thing and what was done with it, or the problem to answer.</summary>
-    public readonly struct Answer
-    {
-        private readonly ProblemHttpResult? problem;
-        private readonly (T Thing, UnitOfWork Work) done;
-
-        internal Answer(T entity, UnitOfWork work) => done = (entity, work);
-
-        internal Answer(ProblemHttpResult problem) => this.problem = problem;
-
-        /// <summary>True with the thing and the work when it was done; false with the problem when not.</summary>
-        public bool Try(out (T Thing, UnitOfWork Work) done, out ProblemHttpResult problem)
-        {
-            (done, problem) = (this.done, this.problem!);
-            return this.problem is null;
-        }
-    }
 }

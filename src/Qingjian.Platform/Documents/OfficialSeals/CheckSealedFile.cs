@@ -40,21 +40,21 @@ internal static class CheckSealedFile
             .AtMost(AnHour, "核验文件的次数太多，请过一小时再试，或者改用文书上的核验码。")
             .WithSummary("核验盖有电子印章的文件，请求体为 PDF 或者 OFD 文件本身");
 
-    private static async Task<Results<Ok<Answer>, ProblemHttpResult>> Handle(HttpRequest request, PlatformDb db, SigningKeys keys, CancellationToken ct)
+    private static async Task<Outcome<Answer>> Handle(HttpRequest request, PlatformDb db, SigningKeys keys, CancellationToken ct)
     {
         if (!await Places.WaitAsync(0, ct))
-            return Problems.Make429();
+            return Refusal.TooMany;
         try
         {
             using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
             limit.CancelAfter(LongestUpload);
             using var file = new MemoryStream();
             await request.Body.CopyToAsync(file, limit.Token);
-            return TypedResults.Ok(await Check(file.ToArray(), db, keys, ct));
+            return await Check(file.ToArray(), db, keys, ct);
         }
         catch (OperationCanceledException) when (!ct.IsCancellationRequested)
         {
-            return Problems.Make(StatusCodes.Status408RequestTimeout, "upload-slow", "文件没有及时传完，请换一个网络再试。");
+            return Refusal.Of("upload-slow", "文件没有及时传完，请换一个网络再试。").WithStatus(StatusCodes.Status408RequestTimeout);
         }
         finally
         {

@@ -41,20 +41,18 @@ internal static class ReadReceipts
         receipts.MapGet("/{id}/docx", Docx).Requires(Permission.ReadOrders).WithSummary("下载报送回执（Word）");
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Read(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
+    private static async Task<Outcome<View>> Read(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
         await Find(id, db, ct) is { } receipt
-            ? TypedResults.Ok(
-                new View(
+            ? new View(
                     new(receipt.Id, receipt.Number, receipt.EnterpriseId, receipt.Title, receipt.At, receipt.SignedBy, receipt.FilledBy),
                     ReadPaper.PaperSheet.Of(PaperContent.FromJson(receipt.Content)),
                     receipt.ContentSha256,
                     site.AddressOnScreen(PublicSite.CheckPath(receipt.Number, receipt.ContentSha256))
                 )
-            )
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
     // Made when it is asked for; what counts is the text, whose digest is in its check code.
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
+    private static async Task<Outcome<FileContentHttpResult>> Docx(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
         await Find(id, db, ct) is { } receipt
             ? TypedResults.File(
                 PaperWriter.Write(
@@ -66,7 +64,7 @@ internal static class ReadReceipts
                 "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
                 $"报送回执 {receipt.Number}.docx"
             )
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
     private static Task<Receipt?> Find(string id, PlatformDb db, CancellationToken ct) =>
         db.Set<Receipt>().AsNoTracking().FirstOrDefaultAsync(r => r.Id == id, ct);

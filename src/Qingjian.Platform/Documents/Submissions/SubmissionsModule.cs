@@ -19,7 +19,7 @@ internal static class SubmissionsModule
         var submissions = app.MapGroup("/api/submissions").WithTags("submissions");
         submissions.MapWorkflow(SubmissionStateMachine.Table, ListSubmissions.Definition);
         submissions
-            .MapPost("/{id}/sign", Results<NoContent, ProblemHttpResult> (string id, EmptyRequest request) => Problems.NotFound())
+            .MapPost("/{id}/sign", Refusal? (string id, EmptyRequest request) => Refusal.NotFound)
             .Requires(Permission.SignStatements)
             .WithMetadata(new TakeStatements.SignsSubmission())
             .WithSummary("签署报送件");

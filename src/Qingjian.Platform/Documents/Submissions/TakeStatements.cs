@@ -61,19 +61,19 @@ internal static class TakeStatements
     }
 
     // The request becomes the one that was kept.
-    private static async Task<ProblemHttpResult?> Recall(HttpContext http, CallerContext context)
+    private static async Task<Refusal?> Recall(HttpContext http, CallerContext context)
     {
         var ct = http.RequestAborted;
         var asked = await http.Request.ReadFromJsonAsync<EmptyRequest>(Json(http), ct);
         var id = (string)http.Request.RouteValues["id"]!;
         var db = http.RequestServices.GetRequiredService<PlatformDb>();
         if (await db.Set<Submission>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } kept)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         context.Current = context.Current.For(kept.EnterpriseId);
         if (kept.State != SubmissionState.Waiting)
-            return Refusal.Of("act-not-allowed", $"报送件现在是“{kept.State.InChinese()}”，不再变动，不能签署。").ToProblem();
+            return Refusal.Of("act-not-allowed", $"报送件现在是“{kept.State.InChinese()}”，不再变动，不能签署。");
         if (kept.Version != asked?.Version)
-            return Problems.ChangedByOther();
+            return Refusal.ChangedByOther;
         var endpoint = http
             .RequestServices.GetRequiredService<EndpointDataSource>()
             .Endpoints.OfType<RouteEndpoint>()
@@ -81,7 +81,7 @@ internal static class TakeStatements
                 each.RoutePattern.RawText == kept.Pattern && each.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods.Contains(kept.Method) == true
             );
         if (endpoint is null)
-            return Refusal.Of("submission-outdated", "系统升级后这类报送件须重新填报，请退回填报人。").ToProblem();
+            return Refusal.Of("submission-outdated", "系统升级后这类报送件须重新填报，请退回填报人。");
         var body = Encoding.UTF8.GetBytes(kept.Body);
         http.Request.Method = kept.Method;
         http.Request.RouteValues = new RouteValueDictionary(kept.Route.ToDictionary(value => value.Key, object? (value) => value.Value));

@@ -146,7 +146,7 @@ internal static class EvidenceEndpoints
         );
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Bundle(
+    private static async Task<Outcome<FileStreamHttpResult>> Bundle(
         string objectType,
         string objectId,
         PlatformDb db,
@@ -159,7 +159,7 @@ internal static class EvidenceEndpoints
     )
     {
         if (await Asked(objectType, objectId, db, caller.Current, sources, files, ct) is not { } request)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         // A bundle may be many gigabytes: it is made on the disk of the house.
         var zip = TemporaryFile.Open(Path.Combine(database.Folder, "tmp"));
         try
@@ -167,7 +167,7 @@ internal static class EvidenceEndpoints
             if (!(await bundles.Write(request, zip, ct)).Try(out _, out var why))
             {
                 await zip.DisposeAsync();
-                return why.ToProblem();
+                return why;
             }
         }
         catch
@@ -180,15 +180,15 @@ internal static class EvidenceEndpoints
     }
 
     // The old key signs the entry that names the new one; both sign for a day.
-    private static async Task<Results<Ok<KeyView>, ProblemHttpResult>> ChangeKey(LocalEvidenceLog evidenceLog, Sequencer sequencer, PlatformDb db, CancellationToken ct)
+    private static async Task<Outcome<KeyView>> ChangeKey(LocalEvidenceLog evidenceLog, Sequencer sequencer, PlatformDb db, CancellationToken ct)
     {
         if (evidenceLog.Current is null || evidenceLog.KeyIsLost)
-            return Refusal.Of("log-closed", "存证日志暂时不可用，不能更换密钥，请稍后再试。").ToProblem();
+            return Refusal.Of("log-closed", "存证日志暂时不可用，不能更换密钥，请稍后再试。");
         var key = evidenceLog.NextKey();
         var id = key.Id.ToString("x8", System.Globalization.CultureInfo.InvariantCulture);
         await db.Commit(new AuditRecord("evidence.key", "log-key", id, "更换存证签名密钥").AddEvidence(EntryTypes.Key, new { Key = key.ToString() }), ct);
         await sequencer.Reopen(ct);
-        return TypedResults.Ok(new KeyView(key.ToString()));
+        return new KeyView(key.ToString());
     }
 
     // A module that knows more of the object says what belongs to it; otherwise it is the object alone, if it may be seen.

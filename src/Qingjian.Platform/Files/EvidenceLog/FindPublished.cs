@@ -15,10 +15,10 @@ internal static class FindPublished
 
     public static void Map(RouteGroupBuilder log) => log.MapGet("/find", Handle).WithSummary("按摘要查找公开文本在存证日志中的位置");
 
-    private static async Task<Results<Ok<Place>, ProblemHttpResult>> Handle(string sha256, PlatformDb db, CancellationToken ct)
+    private static async Task<Outcome<Place>> Handle(string sha256, PlatformDb db, CancellationToken ct)
     {
         if (sha256.Length != 64 || !sha256.All(char.IsAsciiHexDigit))
-            return Refusal.OfField("digest", "sha256", "摘要应为 64 位十六进制数（0-9、a-f）。").ToProblem();
+            return Refusal.OfField("digest", "sha256", "摘要应为 64 位十六进制数（0-9、a-f）。");
         var digest = sha256.ToLowerInvariant();
         // The log is public and belongs to no area.
         var found = await db
@@ -28,6 +28,6 @@ internal static class FindPublished
             .OrderBy(r => r.Position)
             .Select(r => new Place(r.LogIndex, r.At))
             .FirstOrDefaultAsync(ct);
-        return found is null ? Problems.NotFound() : TypedResults.Ok(found);
+        return found is null ? Refusal.NotFound : found;
     }
 }

@@ -27,12 +27,12 @@ internal static class LogEndpoints
         log.MapGet("/proof/consistency", Consistency).WithSummary("两个检查点之间的一致性证明");
     }
 
-    private static Results<ContentHttpResult, ProblemHttpResult> Checkpoint(LocalEvidenceLog evidenceLog, string? tree = null) =>
+    private static Outcome<ContentHttpResult> Checkpoint(LocalEvidenceLog evidenceLog, string? tree = null) =>
         Head(evidenceLog, tree, out var head) is { } problem ? problem : TypedResults.Text(Encoding.UTF8.GetString(head!.Note.Span), "text/plain; charset=utf-8");
 
     private static ContentHttpResult Keys(LocalEvidenceLog evidenceLog) => TypedResults.Text(evidenceLog.Keys, "text/plain; charset=utf-8");
 
-    private static Results<ContentHttpResult, ProblemHttpResult> Entry(long index, LocalEvidenceLog evidenceLog)
+    private static Outcome<ContentHttpResult> Entry(long index, LocalEvidenceLog evidenceLog)
     {
         if (Head(evidenceLog, null, out var head) is { } problem)
             return problem;
@@ -41,34 +41,34 @@ internal static class LogEndpoints
         return TypedResults.Text(Encoding.UTF8.GetString(evidenceLog.Current!.Entry(index)), "application/json; charset=utf-8");
     }
 
-    private static Results<Ok<InclusionView>, ProblemHttpResult> Inclusion(long index, long size, LocalEvidenceLog evidenceLog, string? tree = null)
+    private static Outcome<InclusionView> Inclusion(long index, long size, LocalEvidenceLog evidenceLog, string? tree = null)
     {
         if (Head(evidenceLog, tree, out var head) is { } problem)
             return problem;
         if (index < 0 || index >= size || size > head!.Checkpoint.Size)
             return NoSuchPlace(head!);
-        return TypedResults.Ok(new InclusionView(index, size, [.. evidenceLog.Current!.Inclusion(index, size, tree).Select(static h => h.ToBase64())]));
+        return new InclusionView(index, size, [.. evidenceLog.Current!.Inclusion(index, size, tree).Select(static h => h.ToBase64())]);
     }
 
-    private static Results<Ok<ConsistencyView>, ProblemHttpResult> Consistency(long old, long @new, LocalEvidenceLog evidenceLog, string? tree = null)
+    private static Outcome<ConsistencyView> Consistency(long old, long @new, LocalEvidenceLog evidenceLog, string? tree = null)
     {
         if (Head(evidenceLog, tree, out var head) is { } problem)
             return problem;
         if (old < 0 || old > @new || @new > head!.Checkpoint.Size)
             return NoSuchPlace(head!);
-        return TypedResults.Ok(new ConsistencyView(old, @new, [.. evidenceLog.Current!.Consistency(old, @new, tree).Select(static h => h.ToBase64())]));
+        return new ConsistencyView(old, @new, [.. evidenceLog.Current!.Consistency(old, @new, tree).Select(static h => h.ToBase64())]);
     }
 
-    private static ProblemHttpResult? Head(LocalEvidenceLog evidenceLog, string? tree, out SignedCheckpoint? head)
+    private static Refusal? Head(LocalEvidenceLog evidenceLog, string? tree, out SignedCheckpoint? head)
     {
         head = null;
         if (tree is not (null or "sha256" or "sm3"))
-            return Refusal.Of("log-tree", "没有这种树；可用 sha256，启用后还可用 sm3。").ToProblem();
+            return Refusal.Of("log-tree", "没有这种树；可用 sha256，启用后还可用 sm3。");
         var log = evidenceLog.Current;
         head = log?.Trees.Contains(tree ?? "sha256") == true ? log.Head(tree) : null;
-        return head is null ? Refusal.Of("log-closed", "存证日志暂时不可用，请稍后再试。").ToProblem(StatusCodes.Status503ServiceUnavailable) : null;
+        return head is null ? Refusal.Of("log-closed", "存证日志暂时不可用，请稍后再试。").WithStatus(StatusCodes.Status503ServiceUnavailable) : null;
     }
 
-    private static ProblemHttpResult NoSuchPlace(SignedCheckpoint head) =>
-        Refusal.Of("log-place", $"没有这个位置：日志最新检查点共 {head.Checkpoint.Size} 条，序号从 0 起。").ToProblem(StatusCodes.Status404NotFound);
+    private static Refusal NoSuchPlace(SignedCheckpoint head) =>
+        Refusal.Of("log-place", $"没有这个位置：日志最新检查点共 {head.Checkpoint.Size} 条，序号从 0 起。").WithStatus(StatusCodes.Status404NotFound);
 }

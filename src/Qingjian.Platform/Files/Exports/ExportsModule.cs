@@ -65,7 +65,7 @@ internal static class ExportsModule
             : Gone;
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Fetch(
+    private static async Task<Outcome<FileStreamHttpResult>> Fetch(
         string id,
         PlatformDb db,
         ExportFiles files,
@@ -74,23 +74,23 @@ internal static class ExportsModule
     )
     {
         if (await db.OwnExports().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } export)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!files.Has(export))
-            return Problems.Make(422, "export-no-file", export.Failure ?? (export.Size is null ? "这份导出没有完成，请在“我的导出”中查看进度。" : Gone));
+            return Refusal.Of("export-no-file", export.Failure ?? (export.Size is null ? "这份导出没有完成，请在“我的导出”中查看进度。" : Gone)).WithStatus(422);
         if (export.MayShow(await db.SealedFromCaller(ct)))
-            return Problems.Make(422, "export-no-file", RightsChanged);
+            return Refusal.Of("export-no-file", RightsChanged).WithStatus(422);
         await db.Commit(new AuditRecord("export.fetch", "list", id, $"下载导出的文件 {export.FileName}"), ct);
         response.ContentLength = export.Size;
         return TypedResults.File(files.Open(export), export.MediaType, export.FileName);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Delete(string id, PlatformDb db, ExportFiles files, CancellationToken ct)
+    private static async Task<Refusal?> Delete(string id, PlatformDb db, ExportFiles files, CancellationToken ct)
     {
         if (await db.OwnExports().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } export)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.Remove(export);
         await db.Commit(new AuditRecord("export.delete", "list", id, export.Size is null ? $"取消导出{export.Title}" : $"删除导出的文件 {export.FileName}"), ct);
         files.Forget(export);
-        return TypedResults.NoContent();
+        return null;
     }
 }

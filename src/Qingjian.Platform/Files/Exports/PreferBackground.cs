@@ -19,7 +19,7 @@ internal static class PreferBackground
         var caller = http.RequestServices.GetRequiredService<CallerContext>().Current;
         // The session may have changed its post between the outer request and the inner one.
         if (http.Features.Get<ExportCall>() is { } call)
-            return call.Post == KeptExport.PostOf(caller) ? next(http) : Problems.Make(409, "post-changed", "您刚切换了岗位，请重新导出。").ExecuteAsync(http);
+            return call.Post == KeptExport.PostOf(caller) ? next(http) : Refusal.Of("post-changed", "您刚切换了岗位，请重新导出。").WithStatus(409).ExecuteAsync(http);
         // The key of another system has no list of exports.
         return caller is { Role: not null, Granted: null } ? Answer(http, caller, wait) : next(http);
     }
@@ -42,7 +42,7 @@ internal static class PreferBackground
             await TypedResults.Accepted(ExportsModule.Root, export.View()).ExecuteAsync(http);
         }
         else
-            await why.ToProblem(StatusCodes.Status429TooManyRequests).ExecuteAsync(http);
+            await why.WithStatus(StatusCodes.Status429TooManyRequests).ExecuteAsync(http);
     }
 
     // Null unless it is such a request.

@@ -39,7 +39,7 @@ internal static class MediaModule
 
     public static void MapMedia(this IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/media", Show).Requires(Permission.SignedIn).WithTags("视频服务").WithSummary("查看能否使用实时视频");
+        app.MapGroup("/api").MapGet("/media", Show).Requires(Permission.SignedIn).WithTags("视频服务").WithSummary("查看能否使用实时视频");
         MediaSettings.Map(app.SettingRoutes());
     }
 

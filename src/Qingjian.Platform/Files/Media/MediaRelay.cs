@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Headers;
 using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Audit;
-using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.Media;
@@ -33,11 +32,11 @@ public sealed class MediaRelay
     private static Refusal Unreadable => Refusal.Of("media-offer", "没能建立视频连接。请刷新页面再试，或者换用新版浏览器。");
 
     /// <summary>Lets the caller receive a stream. The act is audited when a session opens, and not at its renewals.</summary>
-    public Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Watch(string path, MediaOffer offer, AuditRecord audit, CancellationToken ct) =>
+    public Task<Outcome<MediaAnswer>> Watch(string path, MediaOffer offer, AuditRecord audit, CancellationToken ct) =>
         Pass("whep", path, offer, audit, ct);
 
     /// <summary>Lets the caller send a stream, whose path begins with <c>call-</c>. It is recorded for a day if the path ends in <c>-field</c>.</summary>
-    public Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Publish(string path, MediaOffer offer, AuditRecord audit, CancellationToken ct) =>
+    public Task<Outcome<MediaAnswer>> Publish(string path, MediaOffer offer, AuditRecord audit, CancellationToken ct) =>
         Pass("whip", path, offer, audit, ct);
 
     /// <summary>Disconnects one person, or with null everybody, from these paths now, if the media server can be reached.</summary>
@@ -55,17 +54,17 @@ public sealed class MediaRelay
         }
     }
 
-    private async Task<Results<Ok<MediaAnswer>, ProblemHttpResult>> Pass(string protocol, string path, MediaOffer offer, AuditRecord audit, CancellationToken ct)
+    private async Task<Outcome<MediaAnswer>> Pass(string protocol, string path, MediaOffer offer, AuditRecord audit, CancellationToken ct)
     {
         var query = QueryOf(caller.Current.PersonId);
         try
         {
             if (offer is { Sdp: null, Session: { } session })
                 return await sessions.Renew(new(session, path, query), ct)
-                    ? TypedResults.Ok(new MediaAnswer(session, null))
-                    : Refusal.Of("media-interrupted", "画面中断了，正在重新连接。").ToProblem();
+                    ? new MediaAnswer(session, null)
+                    : Refusal.Of("media-interrupted", "画面中断了，正在重新连接。");
             if (offer.Sdp is not { Length: > 0 and <= LongestOffer } sdp)
-                return Unreadable.ToProblem();
+                return Unreadable;
             // The browser calls the media server, never the other way round: an offer must not make it send packets to addresses of the sender's choice.
             var lines = sdp.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries)
                 .Where(line => !line.Contains("candidate", StringComparison.OrdinalIgnoreCase));
@@ -73,13 +72,13 @@ public sealed class MediaRelay
             using var answer = await connection.Send(MediaPort.Signalling, HttpMethod.Post, $"{Uri.EscapeDataString(path)}/{protocol}?{query}", body, ct);
             var said = await answer.Content.ReadAsStringAsync(ct);
             if (answer.StatusCode != HttpStatusCode.Created || !answer.Headers.TryGetValues("ID", out var ids))
-                return Why(answer, said).ToProblem();
+                return Why(answer, said);
             await auditTrail.Record(audit, ct);
-            return TypedResults.Ok(new MediaAnswer(ids.First(), said));
+            return new MediaAnswer(ids.First(), said);
         }
         catch (MediaServerException fault)
         {
-            return Refusal.Of("media-missing", fault.Message).ToProblem();
+            return Refusal.Of("media-missing", fault.Message);
         }
     }
 

@@ -31,7 +31,7 @@ internal static class MediaSettings
         return TypedResults.Ok(new View(state, set.Enabled, set.Port, set.Hosts, node.Clustered ? set.Machine : null, await health.Advice(ct)));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(
+    private static async Task<Refusal?> Set(
         Request request,
         SettingsStore settingsStore,
         IOptions<MediaOptions> options,
@@ -64,7 +64,7 @@ internal static class MediaSettings
         };
         return await settingsStore.Save(Group, change, ct);
 
-        static ProblemHttpResult Wrong(string field, string why) => Refusal.OfField("media-setting", field, why).ToProblem();
+        static Refusal Wrong(string field, string why) => Refusal.OfField("media-setting", field, why);
         static bool IsOfMachine(IPAddress address) => address.GetAddressBytes() is not ([0, ..] or [169, 254, _, _] or [>= 224, _, _, _]);
     }
 }

@@ -59,14 +59,14 @@ internal static class PublicUploadSettings
         return TypedResults.Ok(new View(state, now.AddressMegabytes, now.DailyMegabytes, now.DeclinedDays, await budget.Today(ct), room));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(Choice choice, SettingsStore settingsStore, CancellationToken ct)
+    private static async Task<Refusal?> Set(Choice choice, SettingsStore settingsStore, CancellationToken ct)
     {
         if (choice.DailyMegabytes is < 0 or > MaxMegabytes)
-            return Refusal.OfField("public-uploads", "dailyMegabytes", $"请填写 0 至 {MaxMegabytes} 之间的整数；填 0 表示不收文件。").ToProblem();
+            return Refusal.OfField("public-uploads", "dailyMegabytes", $"请填写 0 至 {MaxMegabytes} 之间的整数；填 0 表示不收文件。");
         if (choice.AddressMegabytes is < 1 or > MaxMegabytes)
-            return Refusal.OfField("public-uploads", "addressMegabytes", $"请填写 1 至 {MaxMegabytes} 之间的整数。").ToProblem();
+            return Refusal.OfField("public-uploads", "addressMegabytes", $"请填写 1 至 {MaxMegabytes} 之间的整数。");
         if (choice.DeclinedDays is < 1 or > MaxDays)
-            return Refusal.OfField("public-uploads", "declinedDays", $"请填写 1 至 {MaxDays} 之间的天数。").ToProblem();
+            return Refusal.OfField("public-uploads", "declinedDays", $"请填写 1 至 {MaxDays} 之间的天数。");
         var said = $"每天共 {choice.DailyMegabytes} MB，每个网络地址 {choice.AddressMegabytes} MB，不予受理的保留 {choice.DeclinedDays} 天";
         var change = new SettingChange(choice.Version, said)
         {

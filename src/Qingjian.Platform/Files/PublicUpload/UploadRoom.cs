@@ -28,7 +28,7 @@ internal static class UploadRoom
             DiskReserve.HasRoom(http.RequestServices.GetRequiredService<MainDatabase>().Folder, length, reserves)
             && DiskReserve.HasRoom(Path.GetTempPath(), length);
         if (!room)
-            await BodyLimits.Refuse(http, stranger ? NoRoom() : Problems.DiskReserved());
+            await BodyLimits.Refuse(http, stranger ? NoRoom() : Problems.DiskReserved);
         else if (stranger)
             await WithinBudget(http, next);
         else
@@ -57,8 +57,8 @@ internal static class UploadRoom
         }
     }
 
-    private static ProblemHttpResult Spent() =>
-        Problems.Make(429, "upload-budget", $"今天能收的照片和录像已经到了上限，这个文件没有收下。{Stands}明天凭查询码补传。");
+    private static Refusal Spent() =>
+        Refusal.Of("upload-budget", $"今天能收的照片和录像已经到了上限，这个文件没有收下。{Stands}明天凭查询码补传。").WithStatus(429);
 
-    private static ProblemHttpResult NoRoom() => Problems.Make(507, "disk-full", $"现在不能接收照片和录像，这个文件没有收下。{Stands}过几天凭查询码补传。");
+    private static Refusal NoRoom() => Refusal.Of("disk-full", $"现在不能接收照片和录像，这个文件没有收下。{Stands}过几天凭查询码补传。").WithStatus(507);
 }

@@ -45,7 +45,7 @@ internal static class AssistantSettings
         return TypedResults.Ok(new View(state, set.IsOn(), set.Address, set.Model, set.Key != "", set.WaitSeconds, set.AtOnce, set.MaxTokens));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(
+    private static async Task<Refusal?> Set(
         Request request,
         SettingsStore settingsStore,
         IOptions<AssistantOptions> options,
@@ -57,7 +57,7 @@ internal static class AssistantSettings
         if (!request.Enabled && request.Address.Trim() == "")
             return await settingsStore.Save(Group, new(request.Version, "不启用"), ct);
         if (!Read(request, options.Value).Try(out var set, out var why))
-            return why.ToProblem();
+            return why;
         var change = new SettingChange(request.Version, set.Enabled ? $"启用，{set}" : "不启用")
         {
             Values =
@@ -75,7 +75,7 @@ internal static class AssistantSettings
         return await settingsStore.Save(Group, change, ct);
     }
 
-    private static async Task<Results<Assisted<Tested>, ProblemHttpResult>> Test(
+    private static async Task<Outcome<Assisted<Tested>>> Test(
         Request request,
         SettingsStore settingsStore,
         IOptions<AssistantOptions> options,
@@ -86,9 +86,9 @@ internal static class AssistantSettings
         var (state, set) = (await settingsStore.StateOf(Group, ct), options.Value);
         // What the operator has fixed is the only service that may be called.
         if (state.FixedBy is null && !Read(request with { Enabled = true }, set).Try(out set, out var unfit))
-            return unfit.ToProblem();
+            return unfit;
         if (!set.IsOn())
-            return ModelRefusals.Off.ToProblem();
+            return ModelRefusals.Off;
         return model.Answer<Tested>(async cancel =>
             (await model.Test(set, request.Longest, cancel)).Try(out var answer, out var why)
                 ? new Tested(string.Concat(answer.Text.EnumerateRunes().Take(60)))

@@ -33,7 +33,7 @@ public sealed class Assisted<T> : IResult, IEndpointMetadataProvider
         var running = work(ct);
         if (!httpContext.Request.Headers.Accept.ToString().Contains(Lines, StringComparison.Ordinal))
         {
-            await (await running).ToAnswer().ExecuteAsync(httpContext);
+            await ((await running).Try(out var done, out var refusal) ? TypedResults.Ok(done).ExecuteAsync(httpContext) : refusal.ExecuteAsync(httpContext));
             return;
         }
         var json = httpContext.RequestServices.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions;

@@ -69,14 +69,14 @@ internal static class ListModelCalls
             : calls.Where(call => call.PersonId == person);
     }
 
-    private static async Task<Results<Ok<Texts>, ProblemHttpResult>> Read(string id, PlatformDb db, CancellationToken ct)
+    private static async Task<Outcome<Texts>> Read(string id, PlatformDb db, CancellationToken ct)
     {
         if (await Rows(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } call)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         // A case may have become confidential since.
         foreach (var quoted in call.About)
             if (await db.IsSealedFrom(quoted, db.Caller.PersonId, ct))
-                return Problems.NotFound();
-        return TypedResults.Ok(new Texts(call.Instruction, call.Sent, call.Received));
+                return Refusal.NotFound;
+        return new Texts(call.Instruction, call.Sent, call.Received);
     }
 }

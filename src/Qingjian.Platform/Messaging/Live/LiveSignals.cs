@@ -1,10 +1,11 @@
+using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Messaging.Live;
 
 /// <summary>"Look again": tells the open pages of all processes that a topic changed.</summary>
-public sealed class LiveSignals
+public sealed class LiveSignals : IPageSignals
 {
     private const string TopicNews = "live.";
     private const string ChangeNews = "live-change.";

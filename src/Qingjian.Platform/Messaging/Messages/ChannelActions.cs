@@ -3,7 +3,6 @@ using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Rules;
 using Qingjian.Platform.Core.Storage;
-using Qingjian.Platform.Messaging.Live;
 using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Messaging.Messages;
@@ -132,7 +131,7 @@ internal static class ChannelActions
             states.Where(each => each.ChannelId == channel.Id && of.Contains(each.State)).Sum(each => each.Count);
     }
 
-    private static async Task<Results<Ok<Changed>, ProblemHttpResult>> Create(
+    private static async Task<Outcome<Changed>> Create(
         Request request,
         PlatformDb db,
         SecretBox box,
@@ -141,10 +140,10 @@ internal static class ChannelActions
     )
     {
         if (Wrong(request) is { } why)
-            return why.ToProblem();
+            return why;
         var tooLong = TemplateParameters.TooLong(request.Kind, request.Settings, kinds);
         if (db.CheckNow([ShortEnough], tooLong) is { } longer)
-            return longer.ToProblem();
+            return longer;
         var channel = new MessageChannel
         {
             Id = NewId.Make(),
@@ -157,30 +156,21 @@ internal static class ChannelActions
         return await Write(channel, request, db, box, tooLong, "message.channel.create", "新增消息通道", ct);
     }
 
-    private static async Task<Results<Ok<Changed>, ProblemHttpResult>> Edit(
-        string id,
-        Request request,
-        PlatformDb db,
-        SecretBox box,
-        IEnumerable<MessageKind> kinds,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Changed>> Edit([ById<PlatformDb>] MessageChannel channel, Request request, PlatformDb db, SecretBox box, IEnumerable<MessageKind> kinds, CancellationToken ct)
     {
-        if (await db.Channels.FirstOrDefaultAsync(c => c.Id == id, ct) is not { } channel)
-            return Problems.NotFound();
         if (request.Kind != channel.Kind)
-            return Refusal.OfField("channel-kind", "kind", "通道的类别不能改，请停用它另建一个。").ToProblem();
+            return Refusal.OfField("channel-kind", "kind", "通道的类别不能改，请停用它另建一个。");
         if (Wrong(request) is { } why)
-            return why.ToProblem();
+            return why;
         var tooLong = TemplateParameters.TooLong(request.Kind, request.Settings, kinds);
         // A channel that was stored so can still be switched off or given a new key.
         if (tooLong != TemplateParameters.TooLong(channel.Kind, channel.Settings, kinds) && db.CheckNow([ShortEnough], tooLong) is { } longer)
-            return longer.ToProblem();
+            return longer;
         db.Entry(channel).Property(c => c.Version).OriginalValue = request.Version;
         return await Write(channel, request, db, box, tooLong, "message.channel.edit", "修改消息通道", ct);
     }
 
-    private static async Task<Results<Ok<Changed>, ProblemHttpResult>> Write(
+    private static async Task<Outcome<Changed>> Write(
         MessageChannel channel,
         Request request,
         PlatformDb db,
@@ -216,32 +206,26 @@ internal static class ChannelActions
         (channel.ChangedBy, channel.ChangedAt) = (db.Caller.Name, db.Now);
         var audit = new AuditRecord(kind, "message-channel", channel.Id, $"{title}“{channel.Name}”（{MessageChannel.WordOf(channel.Kind)}）");
         await db.Commit(audit with { Reason = dropped ? "地址改变，原来的密钥已清除" : null }, ct);
-        return TypedResults.Ok(new Changed(channel.Id, channel.Version, dropped, tooLong));
+        return new Changed(channel.Id, channel.Version, dropped, tooLong);
     }
 
     // Once the fault of a channel is mended, all that it refused lately goes out together.
-    private static async Task<Results<Ok<Resent>, ProblemHttpResult>> Resend(
-        string id,
-        PlatformDb db,
-        IEnumerable<MessageKind> kinds,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("messages")]
+    private static async Task<Outcome<Resent>> Resend(string id, PlatformDb db, IEnumerable<MessageKind> kinds, CancellationToken ct)
     {
         if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, ct) is not { } channel)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var since = db.Now - TimeSpan.FromDays(1);
         var dead = await db.Messages.Where(m => m.ChannelId == id && m.State == MessageState.Dead && !m.Test && m.MadeAt > since).ToListAsync(ct);
         if (dead.Count == 0)
-            return Refusal.Of("nothing-dead", "这个通道最近一天没有发送失败的消息。更早的请在发送记录中逐条重发。").ToProblem();
+            return Refusal.Of("nothing-dead", "这个通道最近一天没有发送失败的消息。更早的请在发送记录中逐条重发。");
         foreach (var message in dead)
         {
             TemplateParameters.Refill(message, channel, kinds);
             (message.State, message.Attempts, message.NextAt) = (MessageState.Waiting, 0, db.Now);
         }
         await db.Commit(new AuditRecord("message.resend-all", "message-channel", id, $"重发“{channel.Name}”最近一天发送失败的消息{dead.Count}条"), ct);
-        live.Raise("messages");
-        return TypedResults.Ok(new Resent(dead.Count));
+        return new Resent(dead.Count);
     }
 
     /// <summary>Pure: what is wrong with a channel; null when it can be kept.</summary>

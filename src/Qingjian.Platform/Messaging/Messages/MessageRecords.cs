@@ -2,7 +2,6 @@ using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Lists;
 using Qingjian.Platform.Core.Storage;
-using Qingjian.Platform.Messaging.Live;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
@@ -75,26 +74,18 @@ internal static class MessageRecords
         records.MapPost("/{id}/resend", Resend).Requires(Permission.ManageSettings).WithSummary("重发一条消息");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Resend(
-        string id,
-        PlatformDb db,
-        IEnumerable<MessageKind> kinds,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("messages")]
+    private static async Task<Refusal?> Resend([ById<PlatformDb>] OutsideMessage message, PlatformDb db, IEnumerable<MessageKind> kinds, CancellationToken ct)
     {
-        if (await db.Messages.FirstOrDefaultAsync(m => m.Id == id, ct) is not { } message)
-            return Problems.NotFound();
         if (message.State is MessageState.Sent or MessageState.Delivered)
-            return Refusal.Of("message-sent", "这条消息已经发出，不再重发。").ToProblem();
+            return Refusal.Of("message-sent", "这条消息已经发出，不再重发。");
         if (message.Test)
-            return Refusal.Of("message-test", "测试消息不重发，请在通道上再按一次“测试”。").ToProblem();
+            return Refusal.Of("message-test", "测试消息不重发，请在通道上再按一次“测试”。");
         if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == message.ChannelId, ct) is { } channel)
             TemplateParameters.Refill(message, channel, kinds);
         (message.State, message.Attempts, message.NextAt) = (MessageState.Waiting, 0, db.Now);
-        await db.Commit(new AuditRecord("message.resend", "message", id, $"重发消息{message.Number}"), ct);
-        live.Raise("messages");
-        return TypedResults.NoContent();
+        await db.Commit(new AuditRecord("message.resend", "message", message.Id, $"重发消息{message.Number}"), ct);
+        return null;
     }
 
     /// <summary>Enough of an address to know it again.</summary>

@@ -2,7 +2,6 @@ using Microsoft.AspNetCore.Mvc;
 using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Storage;
-using Qingjian.Platform.Messaging.Live;
 using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Messaging.Messages;
@@ -32,16 +31,8 @@ internal static class Receipts
     /// <summary>The address that the administrator enters with the gateway, below that of the house; null when the channel has no key that opens.</summary>
     public static string? PathOf(MessageChannel channel, SecretBox box) => KeyOf(channel, box) is { } key ? $"/api/messages/receipts/{channel.Id}/{key}" : null;
 
-    private static async Task<Results<Ok<Heard>, ProblemHttpResult>> Handle(
-        string channelId,
-        string key,
-        HttpRequest request,
-        PlatformDb db,
-        CallerContext caller,
-        SecretBox box,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("messages")]
+    private static async Task<Outcome<Heard>> Handle(string channelId, string key, HttpRequest request, PlatformDb db, CallerContext caller, SecretBox box, CancellationToken ct)
     {
         caller.Current = Caller.System;
         var channel = await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == channelId, ct);
@@ -50,7 +41,7 @@ internal static class Receipts
             || KeyOf(channel, box) is not { } own
             || !CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(own), Encoding.UTF8.GetBytes(key))
         )
-            return Problems.NotFound();
+            return Refusal.NotFound;
         using var body = new MemoryStream();
         await request.Body.CopyToAsync(body, ct);
         var reports = DeliveryReport.Read(EncodedText.Read(body.ToArray()) ?? "", channel.Kind, channel.Settings.Delivered);
@@ -64,8 +55,7 @@ internal static class Receipts
                 sent.Remove(message);
                 await db.Commit(Settle(message, report, db.Now), ct);
             }
-        live.Raise("messages");
-        return TypedResults.Ok(new Heard(0, "接收成功", 0, "OK"));
+        return new Heard(0, "接收成功", 0, "OK");
     }
 
     private static AuditRecord Settle(OutsideMessage message, DeliveryReport report, DateTimeOffset now)

@@ -84,7 +84,7 @@ internal static partial class SubscriptionActions
         );
     }
 
-    private static async Task<Results<Ok<ChannelActions.Changed>, ProblemHttpResult>> Create(
+    private static async Task<Outcome<ChannelActions.Changed>> Create(
         Request request,
         PlatformDb db,
         IEnumerable<MessageKind> kinds,
@@ -92,28 +92,27 @@ internal static partial class SubscriptionActions
     )
     {
         if (db.Caller.Together.Count > 0)
-            return Problems.ChooseEnterprise();
+            return Problems.ChooseEnterprise;
         if (db.Caller.IsOutside)
-            return Refusal.Of("subscription-outside", "消息订阅只供生态环境部门和企业使用；移送给您的案件在“待办”中查看。").ToProblem();
+            return Refusal.Of("subscription-outside", "消息订阅只供生态环境部门和企业使用；移送给您的案件在“待办”中查看。");
         if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == request.ChannelId, ct) is not { } channel)
-            return Refusal.OfField("channel-unknown", "channelId", "请选择消息通道。").ToProblem();
+            return Refusal.OfField("channel-unknown", "channelId", "请选择消息通道。");
         if (request.Kinds.Except(kinds.Where(kind => kind.IsFor(db.Caller)).Select(kind => kind.Code)).Any())
-            return Refusal.OfField("kind-unknown", "kinds", "请从列表中选择消息类别。").ToProblem();
+            return Refusal.OfField("kind-unknown", "kinds", "请从列表中选择消息类别。");
         if (request.LeastLevel.Length > 0 && MessageLevel.Rank(request.LeastLevel) == 0)
-            return Refusal.OfField("level-unknown", "leastLevel", "请从列表中选择级别。").ToProblem();
+            return Refusal.OfField("level-unknown", "leastLevel", "请从列表中选择级别。");
         if (AddressFor(channel.Kind, request.Address) is not { } address)
-            return NoAddress(channel.Kind).ToProblem();
+            return NoAddress(channel.Kind);
         var caller = db.Caller;
         var group = request.Group?.Trim() is { Length: > 0 and <= 50 } named ? named : null;
         if (group is null && channel.IsRobot)
             return Refusal
-                .OfField("robot-needs-group", "channelId", "群机器人的消息整个群都看得到，由系统管理员为工作群订阅；个人请选择邮件或者短信。")
-                .ToProblem();
+                .OfField("robot-needs-group", "channelId", "群机器人的消息整个群都看得到，由系统管理员为工作群订阅；个人请选择邮件或者短信。");
         if (group is not null && !caller.May(Permission.ManageSettings))
-            return Refusal.OfField("group-by-administrator", "group", "工作群由系统管理员订阅。").ToProblem();
+            return Refusal.OfField("group-by-administrator", "group", "工作群由系统管理员订阅。");
         var area = group is null ? caller.Division : DivisionScope.Prefix(request.Division ?? "");
         if (!area.StartsWith(caller.Division, StringComparison.Ordinal))
-            return Refusal.OfField("area-outside", "division", "只能订阅本岗位管辖范围内的消息。").ToProblem();
+            return Refusal.OfField("area-outside", "division", "只能订阅本岗位管辖范围内的消息。");
         var subscription = new MessageSubscription
         {
             Id = NewId.Make(),
@@ -131,16 +130,16 @@ internal static partial class SubscriptionActions
         };
         db.Subscriptions.Add(subscription);
         await db.Commit(new AuditRecord("message.subscribe", "message-subscription", subscription.Id, $"订阅消息：{subscription.Contact}，{channel.Name}"), ct);
-        return TypedResults.Ok(new ChannelActions.Changed(subscription.Id, 1));
+        return new ChannelActions.Changed(subscription.Id, 1);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, PlatformDb db, CancellationToken ct)
+    private static async Task<Refusal?> Remove(string id, PlatformDb db, CancellationToken ct)
     {
         if (await db.Subscriptions.FirstOrDefaultAsync(s => s.Id == id, ct) is not { } found || !Visible(found, db.Caller))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.Subscriptions.Remove(found);
         await db.Commit(new AuditRecord("message.unsubscribe", "message-subscription", id, $"取消消息订阅：{found.Contact}"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
     /// <summary>The address as it will be used; empty for a robot, null when it is missing or wrong.</summary>

@@ -45,7 +45,7 @@ internal static class TemplateActions
             );
     }
 
-    private static async Task<Results<Ok<ChannelActions.Changed>, ProblemHttpResult>> Edit(
+    private static async Task<Outcome<ChannelActions.Changed>> Edit(
         string kind,
         Request request,
         PlatformDb db,
@@ -54,9 +54,9 @@ internal static class TemplateActions
     )
     {
         if (kinds.FirstOrDefault(each => each.Code == kind) is not { } known)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!MessageText.Check(request.Text).Try(out var text, out var why))
-            return why.ToProblem();
+            return why;
         var template = await db.Templates.FirstOrDefaultAsync(t => t.Kind == kind, ct);
         if (template is null)
             db.Templates.Add(
@@ -71,6 +71,6 @@ internal static class TemplateActions
             db.Entry(template).Property(t => t.Version).OriginalValue = request.Version;
         (template.Text, template.ChangedBy, template.ChangedAt) = (text, db.Caller.Name, db.Now);
         await db.Commit(new AuditRecord("message.template", "message-template", kind, $"修改消息模板“{known.Name}”"), ct);
-        return TypedResults.Ok(new ChannelActions.Changed(kind, template.Version));
+        return new ChannelActions.Changed(kind, template.Version);
     }
 }

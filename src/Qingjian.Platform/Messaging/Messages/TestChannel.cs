@@ -1,7 +1,6 @@
 using Qingjian.Platform.Core.Access;
 using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Storage;
-using Qingjian.Platform.Messaging.Live;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
@@ -21,20 +20,13 @@ internal static class TestChannel
 
     public static void Map(RouteGroupBuilder channels) => channels.MapPost("/{id}/test", Handle).Requires(Permission.ManageSettings).WithSummary("测试消息通道");
 
-    private static async Task<Results<Ok<Result>, ProblemHttpResult>> Handle(
-        string id,
-        Request request,
-        PlatformDb db,
-        MessageSender sender,
-        IEnumerable<MessageKind> kinds,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("messages")]
+    private static async Task<Outcome<Result>> Handle(string id, Request request, PlatformDb db, MessageSender sender, IEnumerable<MessageKind> kinds, CancellationToken ct)
     {
         if (await db.Channels.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, ct) is not { } channel)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (SubscriptionActions.AddressFor(channel.Kind, request.Address) is not { } address)
-            return SubscriptionActions.NoAddress(channel.Kind).ToProblem();
+            return SubscriptionActions.NoAddress(channel.Kind);
         var template = request.Kind is { } kind ? (await db.Templates.AsNoTracking().FirstOrDefaultAsync(t => t.Kind == kind, ct))?.Text : null;
         var notice = new OutsideNotice("test", "", "测试", db.Caller.Division, null, []);
         // A text service judges each value, so only those of a real message prove anything.
@@ -56,8 +48,7 @@ internal static class TestChannel
         db.Messages.Add(message);
         var title = $"测试消息通道“{channel.Name}”：{(came.Fault is null ? "已发出" : "没有发出")}";
         await db.Commit(new AuditRecord("message.test", "message-channel", channel.Id, title) { Reason = came.Fault }, ct);
-        live.Raise("messages");
-        return TypedResults.Ok(new Result(came.Fault is null, came.Fault, message.Text));
+        return new Result(came.Fault is null, came.Fault, message.Text);
     }
 
     private static async Task<OutsideNotice> Latest(string kind, PlatformDb db, CancellationToken ct) =>

@@ -79,8 +79,8 @@ internal static class AuditEndpoints
 
     public static void Map(IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/audit", List).Requires(Permission.ReadAudit).WithTags("audit").WithSummary("列出审计记录");
-        app.MapGet("/api/audit/export", Export).Requires(Permission.ReadAudit).WithTags("audit");
+        app.MapGroup("/api").MapGet("/audit", List).Requires(Permission.ReadAudit).WithTags("audit").WithSummary("列出审计记录");
+        app.MapGroup("/api").MapGet("/audit/export", Export).Requires(Permission.ReadAudit).WithTags("audit");
     }
 
     private static async Task<FileStreamHttpResult> Export(

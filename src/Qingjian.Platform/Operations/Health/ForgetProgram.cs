@@ -1,4 +1,3 @@
-using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Operations.Health;
@@ -8,15 +7,15 @@ internal static class ForgetProgram
 {
     internal sealed record Request(string Id);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, ProcessHealth processHealth, PlatformDb db, CancellationToken ct)
+    public static async Task<Refusal?> Handle(Request request, ProcessHealth processHealth, PlatformDb db, CancellationToken ct)
     {
         if ((await processHealth.Others(db, ct)).Find(report => report.Id == request.Id) is not { } gone)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!gone.IsSilent(db.Now))
-            return Refusal.Of("program-running", "这个程序还在报告运行状况。请先停止它，五分钟后再试。").ToProblem();
+            return Refusal.Of("program-running", "这个程序还在报告运行状况。请先停止它，五分钟后再试。");
         await db.Set<Beat>().Where(beat => beat.Program == gone.Id).ExecuteDeleteAsync(ct);
         db.Remove(new ProgramRow { Id = gone.Id, Report = "" });
         await db.Commit(new AuditRecord("program.forget", "program", gone.Id, $"程序 {gone.Machine} 不再使用"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

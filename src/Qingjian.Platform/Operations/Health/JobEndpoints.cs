@@ -64,16 +64,16 @@ internal static class JobEndpoints
         jobs.MapPost("/{key}/run", Run).Requires(Permission.ManageSettings).WithSummary("立即运行定时任务");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Run(string key, Jobs jobs, PlatformDb db, CancellationToken ct)
+    private static async Task<Refusal?> Run(string key, Jobs jobs, PlatformDb db, CancellationToken ct)
     {
         jobs.DemandTrustedClock();
         if (jobs.Kinds.FirstOrDefault(kind => kind.Key == key) is not { } job)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (jobs.Runs.Exists(run => run.Key == key && run.Running))
-            return Refusal.Of("job-running", $"“{job.Title}”正在运行，请等它结束。").ToProblem();
+            return Refusal.Of("job-running", $"“{job.Title}”正在运行，请等它结束。");
         await db.Commit(new AuditRecord("job.run", "job", key, $"立即运行：{job.Title}"), ct);
         jobs.AskInstallation(job);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static async Task<List<Row>> Found(ListQuery query, Jobs jobs, ProcessHealth processHealth, PlatformDb db, CancellationToken ct)

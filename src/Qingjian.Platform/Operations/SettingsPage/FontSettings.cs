@@ -67,7 +67,7 @@ internal static class FontSettings
     private static async Task<Ok<View>> Show(SettingsStore settingsStore, PaperFaces faces, IOptions<FontOptions> options, CancellationToken ct) =>
         TypedResults.Ok(await Look(settingsStore, faces, options, ct));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Choose(
+    private static async Task<Refusal?> Choose(
         Choices request,
         SettingsStore settingsStore,
         PaperFaces faces,
@@ -77,7 +77,7 @@ internal static class FontSettings
     {
         var view = await Look(settingsStore, faces, options, ct);
         if (request.Faces.Any(pair => view.Faces.All(face => face.Name != pair.Key) || !view.Families.Contains(pair.Value)))
-            return Refusal.OfField("font-unknown", "faces", "所选的字体已不在服务器上，请刷新后重新选择。").ToProblem();
+            return Refusal.OfField("font-unknown", "faces", "所选的字体已不在服务器上，请刷新后重新选择。");
         var removed = options.Value.Files.FindAll(file => request.Remove?.Contains(file.Id) == true);
         var kept = options.Value.Files.Except(removed).ToList();
         var gone = removed.Select(file => file.Family()).Except(kept.Select(file => file.Family())).ToList();
@@ -88,7 +88,7 @@ internal static class FontSettings
         return saved;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Upload(
+    private static async Task<Refusal?> Upload(
         IFormFile file,
         SettingsStore settingsStore,
         FileStore store,
@@ -103,24 +103,24 @@ internal static class FontSettings
             return barred;
         var now = options.Value;
         if (file.Length > LargestFont)
-            return Refusal.OfField("font-too-large", "file", $"字体文件不能超过 {LargestFont >> 20} MB。请上传只含一种字体的文件。").ToProblem();
+            return Refusal.OfField("font-too-large", "file", $"字体文件不能超过 {LargestFont >> 20} MB。请上传只含一种字体的文件。");
         if (now.Files.Count >= MaxFiles)
-            return Refusal.OfField("font-too-many", "file", $"最多保存 {MaxFiles} 个字体文件。请先移除不用的。").ToProblem();
+            return Refusal.OfField("font-too-many", "file", $"最多保存 {MaxFiles} 个字体文件。请先移除不用的。");
         await using var content = file.OpenReadStream();
         if (!(await FontFiles.Examine(content, ct)).Try(out var font, out var why))
-            return why.ToProblem();
+            return why;
         if (now.Files.Exists(each => each.Sha256 == font.Sha256))
-            return Refusal.OfField("font-twice", "file", $"这个字体文件（{font.Family()}）已经上传过了。").ToProblem();
+            return Refusal.OfField("font-twice", "file", $"这个字体文件（{font.Family()}）已经上传过了。");
         content.Position = 0;
         if (!(await store.Keep(content, file.FileName, caller.Current.DivisionCode, font.Sha256, ct)).Try(out var kept, out why))
-            return why.ToProblem();
+            return why;
         (font.Id, font.Name) = (kept.Id, kept.Name);
         var saved = await settingsStore.Save(Group, Change(version, $"上传{font.Name}", now.Faces, [.. now.Files, font]), ct);
         await faces.Look(ct);
         return saved;
     }
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Sample(
+    private static async Task<Outcome<FileContentHttpResult>> Sample(
         SettingsStore settingsStore,
         PaperFaces faces,
         PdfConverter converter,
@@ -139,7 +139,7 @@ internal static class FontSettings
         );
         return (await converter.Convert([PaperWriter.Write(paper, PaperLook.Official, DateTimeOffset.UnixEpoch)], ct)).Try(out var made, out var why)
             ? TypedResults.File(made[0], "application/pdf", "文书字体样张.pdf")
-            : why.ToProblem();
+            : why;
     }
 
     private static SettingChange Change(long version, string said, Dictionary<string, string> faces, List<UploadedFont> files)

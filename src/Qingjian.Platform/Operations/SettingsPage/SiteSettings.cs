@@ -42,7 +42,7 @@ internal static class SiteSettings
     private static async Task<Ok<AddressView>> ShowAddress(SettingsStore settingsStore, IConfiguration now, CancellationToken ct) =>
         TypedResults.Ok(new AddressView(await settingsStore.StateOf(Address, ct), now[AddressKey] ?? ""));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> SetAddress(NewAddress request, SettingsStore settingsStore, CancellationToken ct)
+    private static async Task<Refusal?> SetAddress(NewAddress request, SettingsStore settingsStore, CancellationToken ct)
     {
         var typed = UserInput.Text(request.Address).Replace('：', ':').Replace('／', '/').Replace('。', '.');
         if (typed.Length == 0)
@@ -62,12 +62,12 @@ internal static class SiteSettings
         var address = uri.GetLeftPart(UriPartial.Authority);
         return await settingsStore.Save(Address, new(request.Version, address) { Values = { [AddressKey] = address } }, ct);
 
-        static ProblemHttpResult Wrong(string why) => Refusal.OfField("public-address", "address", why).ToProblem();
+        static Refusal Wrong(string why) => Refusal.OfField("public-address", "address", why);
     }
 
     private static async Task<Ok<MessagesView>> ShowMessages(SettingsStore settingsStore, PlatformDb db, IConfiguration now, CancellationToken ct) =>
         TypedResults.Ok(await Messages(settingsStore, db, now, ct));
 
-    private static Task<Results<NoContent, ProblemHttpResult>> SetMessages(NewMessages request, SettingsStore settingsStore, CancellationToken ct) =>
+    private static Task<Refusal?> SetMessages(NewMessages request, SettingsStore settingsStore, CancellationToken ct) =>
         settingsStore.Save(NoChannel, new(request.Version, request.NotUsed ? "暂不使用" : "需要使用") { Values = { [NoChannelKey] = $"{request.NotUsed}" } }, ct);
 }

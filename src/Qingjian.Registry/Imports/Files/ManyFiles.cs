@@ -51,7 +51,7 @@ internal static class ManyFiles
 
     /// <param name="batchId">Missing for the first file, which begins the batch.</param>
     /// <param name="path">The name of the file with its folders.</param>
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Add(
+    private static async Task<Outcome<View>> Add(
         string kind,
         IFormFile file,
         [FromForm] string? batchId,
@@ -63,20 +63,20 @@ internal static class ManyFiles
     )
     {
         if (kinds.Named(kind) is not IExportKind export)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!kinds.Allowed(kind)!.Value.Try(out _, out var why))
-            return why.ToProblem(403);
+            return why.WithStatus(403);
         var name = path is { Length: > 0 } ? path : file.FileName;
         var batch = batchId is null ? await Begin(export, SentName.Kept(name.Split('/')[0]), db, ct) : await ImportBatch.Mine(batchId, db, ct);
         if (batch is null || batch.Kind != kind || await db.Set<ImportFile>().AnyAsync(each => each.ImportId == batch.Id && each.Number == 0, ct))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!await ImportBatch.Claim(batch.Id, db, ct))
-            return ImportBatch.Busy.ToProblem();
+            return ImportBatch.Busy;
         try
         {
             await using var content = file.OpenReadStream();
             if (await files.Add(batch.Id, content, name, FileStep.Check, ct) is { } refused)
-                return refused.ToProblem();
+                return refused;
         }
         finally
         {
@@ -84,7 +84,7 @@ internal static class ManyFiles
         }
         // A page sends hundreds of files one after the other, and asks for the rest when it has.
         var count = await ImportFile.Many(db, batch.Id).CountAsync(ct);
-        return TypedResults.Ok(new View(batch.Id, batch.FileName, false, batch.Taken, count, count, 0, new(), []));
+        return new View(batch.Id, batch.FileName, false, batch.Taken, count, count, 0, new(), []);
     }
 
     public static async Task<ImportBatch> Begin(IExportKind kind, string name, RegistryDb db, CancellationToken ct)
@@ -95,10 +95,10 @@ internal static class ManyFiles
         return batch;
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Show(string id, ImportKinds kinds, RegistryDb db, CancellationToken ct) =>
-        await Find(id, kinds, db, ct) is null ? Problems.NotFound() : TypedResults.Ok(await ViewOf(id, db, ct));
+    private static async Task<Outcome<View>> Show(string id, ImportKinds kinds, RegistryDb db, CancellationToken ct) =>
+        await Find(id, kinds, db, ct) is null ? Refusal.NotFound : await ViewOf(id, db, ct);
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Download(
+    private static async Task<Outcome<FileStreamHttpResult>> Download(
         string id,
         int number,
         ImportKinds kinds,
@@ -111,10 +111,10 @@ internal static class ManyFiles
         && await db.Set<ImportFile>().Where(file => file.ImportId == id && file.Number == number).Select(file => file.FileId).SingleOrDefaultAsync(ct)
             is { } fileId
             ? await store.ShowNamed(fileId, http, ct)
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
     /// <summary>Checks the files that are new, and again those that need a person or were not judged for a reason.</summary>
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Check(
+    private static async Task<Outcome<View>> Check(
         string id,
         Request request,
         ImportKinds kinds,
@@ -124,9 +124,9 @@ internal static class ManyFiles
     )
     {
         if (await Find(id, kinds, db, ct) is not { } kind)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!kinds.Allowed(kind.Key)!.Value.Try(out _, out var why))
-            return why.ToProblem(403);
+            return why.WithStatus(403);
         var (columns, open) = (await kind.Columns(ct), (await ViewOf(id, db, ct)).Sum.Doubts);
         var (titles, memory) = (columns.Select(column => column.Title).ToList(), await WordMemory.Of(db, kind.Key, columns, ct));
         foreach (var answer in request.Answers.DistinctBy(each => (each?.Title, each?.Typed, ImportWord.Joined(each?.Options ?? []))))
@@ -138,13 +138,13 @@ internal static class ManyFiles
             )
                 memory.Keep(new(titles.IndexOf(doubt.Title), doubt.Typed, doubt.Options, "", null, 0, 0, false), answer.Chosen);
             else
-                return Refusal.OfField("import-answer", "answers", "请从列出的选项中选择。").ToProblem();
+                return Refusal.OfField("import-answer", "answers", "请从列出的选项中选择。");
         if (db.ChangeTracker.HasChanges())
             await db.Commit(new AuditRecord("import.remember", "import", id, $"记住导入{kind.Name}时选定的写法"), ct);
         return await Start(id, kind, FileStep.Check, file => file.Waits || file.Check.Remarks.Count > 0 || file.Step != FileStep.None, false, db, line, ct);
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Take(
+    private static async Task<Outcome<View>> Take(
         string id,
         bool? judge,
         ImportKinds kinds,
@@ -152,26 +152,26 @@ internal static class ManyFiles
         TakeImports line,
         CancellationToken ct
     ) =>
-        await Find(id, kinds, db, ct) is not { } kind ? Problems.NotFound()
-        : !kinds.Allowed(kind.Key)!.Value.Try(out _, out var why) ? why.ToProblem(403)
+        await Find(id, kinds, db, ct) is not { } kind ? Refusal.NotFound
+        : !kinds.Allowed(kind.Key)!.Value.Try(out _, out var why) ? why.WithStatus(403)
         : await Start(id, kind, FileStep.Take, file => file.Check.Good > 0 || file.Step != FileStep.None, judge == true, db, line, ct);
 
     /// <summary>What a file waits for is given up. Its good rows can still be taken.</summary>
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Leave(string id, int number, ImportKinds kinds, RegistryDb db, CancellationToken ct)
+    private static async Task<Outcome<View>> Leave(string id, int number, ImportKinds kinds, RegistryDb db, CancellationToken ct)
     {
         if (
             await Find(id, kinds, db, ct) is not { } kind
             || await ImportFile.Many(db, id).SingleOrDefaultAsync(each => each.Number == number, ct) is not { } file
         )
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!kinds.Allowed(kind.Key)!.Value.Try(out _, out var why))
-            return why.ToProblem(403);
+            return why.WithStatus(403);
         (file.Waits, file.Check) = (false, file.Check with { Waiting = 0, Refused = 0, Doubts = [], Problem = "其余的行不再导入。" });
         await db.Commit(new AuditRecord("import.file", "import", id, $"“{file.Name}”其余的行不再导入"), ct);
-        return TypedResults.Ok(await ViewOf(id, db, ct));
+        return await ViewOf(id, db, ct);
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Start(
+    private static async Task<Outcome<View>> Start(
         string id,
         IExportKind kind,
         FileStep step,
@@ -183,14 +183,14 @@ internal static class ManyFiles
     )
     {
         if (!await ImportBatch.Claim(id, db, ct))
-            return ImportBatch.Busy.ToProblem();
+            return ImportBatch.Busy;
         var kept = ImportFile.Many(db, id).Where(file => file.FileId != null);
         var (numbers, key) = ((await kept.AsNoTracking().ToListAsync(ct)).Where(wanted).Select(file => file.Number).ToList(), kind.Key);
         await kept.Where(file => numbers.Contains(file.Number)).ExecuteUpdateAsync(set => set.SetProperty(file => file.Step, step), ct);
         line.Add(id, db.Caller, (services, end) =>
             services.GetRequiredService<ReadFiles>().Run(id, (IExportKind)services.GetRequiredService<ImportKinds>().Named(key)!, judge, end)
         );
-        return TypedResults.Ok(await ViewOf(id, db, ct));
+        return await ViewOf(id, db, ct);
     }
 
     // What came in by itself in the night is finished by whoever is there in the morning.

@@ -58,7 +58,7 @@ internal sealed class WatchedFolder : IDivisionScoped, IVersioned
         imports.MapPost("/{kind}/folder", Set).Requires(Permission.SignedIn).WithSummary("开始或者停止自动导入");
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Show(
+    private static async Task<Outcome<View>> Show(
         string kind,
         ImportKinds kinds,
         RegistryDb db,
@@ -68,17 +68,15 @@ internal sealed class WatchedFolder : IDivisionScoped, IVersioned
     )
     {
         if (kinds.Named(kind) is not IExportKind)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!kinds.Allowed(kind)!.Value.Try(out _, out var why))
-            return why.ToProblem(403);
+            return why.WithStatus(403);
         var own = db.Caller.DivisionCode;
         var folder = await db.Set<WatchedFolder>().AsNoTracking().SingleOrDefaultAsync(each => each.Division == own && each.Kind == kind, ct);
-        return TypedResults.Ok(
-            new View(PathOf(own, options.Value, database), folder?.PersonName, folder?.Judges ?? true, folder?.Fault, await OpenBatches(db, kinds, ct))
-        );
+        return new View(PathOf(own, options.Value, database), folder?.PersonName, folder?.Judges ?? true, folder?.Fault, await OpenBatches(db, kinds, ct));
     }
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Set(
+    private static async Task<Outcome<View>> Set(
         string kind,
         Request request,
         ImportKinds kinds,
@@ -89,9 +87,9 @@ internal sealed class WatchedFolder : IDivisionScoped, IVersioned
     )
     {
         if (kinds.Named(kind) is not IExportKind export)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!kinds.Allowed(kind)!.Value.Try(out _, out var why))
-            return why.ToProblem(403);
+            return why.WithStatus(403);
         var (own, caller) = (db.Caller.DivisionCode, db.Caller);
         var folder = await db.Set<WatchedFolder>().SingleOrDefaultAsync(each => each.Division == own && each.Kind == kind, ct);
         if (request.Watched)

@@ -121,7 +121,7 @@ internal static class AccountEndpoints
         var policy = app.MapGroup("/api/sign-in-policy").WithTags("accounts");
         policy.MapGet("/", ShowPolicy.Handle).Requires(Permission.ManagePeople).WithSummary("登录策略及其与等保三级的差距");
         policy.MapPut("/", ChangePolicy.Handle).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("修改登录策略");
-        app.MapGet("/api/roles", RoleMatrix.Handle).Requires(Permission.ReadSettings).WithTags("accounts").WithSummary("角色与职责对照表");
+        app.MapGroup("/api").MapGet("/roles", RoleMatrix.Handle).Requires(Permission.ReadSettings).WithTags("accounts").WithSummary("角色与职责对照表");
     }
 
     // An administrator of a city sees and gives only posts within the city; accounts with any post outside are not his to change.
@@ -194,7 +194,7 @@ internal static class AccountEndpoints
         ];
     }
 
-    private static async Task<Results<Ok<string>, ProblemHttpResult>> Create(
+    private static async Task<Outcome<string>> Create(
         NewAccount request,
         SignInDb db,
         RegistryDb registry,
@@ -206,21 +206,21 @@ internal static class AccountEndpoints
     {
         var person = request.PersonId ?? NewId.Make();
         if (!(await accounts.Create(request.UserName, request.Password, person, request.Name.Trim())).Try(out var account, out var why))
-            return why.ToProblem();
+            return why;
         if (!(await accounts.Give(await PostOf(request.Post, person, registry, clock, ct), ct)).Try(out var post, out why))
-            return why.ToProblem();
+            return why;
         if (Bodiless(post) is { } bodiless)
-            return bodiless.ToProblem();
+            return bodiless;
         if (!post.Division.StartsWith(db.ScopeOfCaller, StringComparison.Ordinal))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (PasswordRules.Faults(await policies.InForce(ct), account, [post], request.Password) is { } weak)
-            return Vocabulary.Refusal.OfField("weak-password", "password", weak).ToProblem();
+            return Vocabulary.Refusal.OfField("weak-password", "password", weak);
         (account.MustChange, account.PasswordSince) = (true, clock.GetUtcNow());
         await db.Commit(new AuditRecord("account.create", "account", account.Id, $"新建账号 {account.UserName}（{account.DisplayName}），岗位：{post.Said()}"), ct);
-        return TypedResults.Ok(account.Id);
+        return account.Id;
     }
 
-    private static async Task<Results<Ok<string>, ProblemHttpResult>> Give(
+    private static async Task<Outcome<string>> Give(
         string id,
         NewPost request,
         SignInDb db,
@@ -232,25 +232,25 @@ internal static class AccountEndpoints
     {
         var account = await Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct);
         if (account is null || !request.Division.StartsWith(db.ScopeOfCaller, StringComparison.Ordinal))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!(await accounts.Give(await PostOf(request, account.PersonId, registry, clock, ct), ct)).Try(out var post, out var why))
-            return why.ToProblem();
+            return why;
         if (Bodiless(post) is { } bodiless)
-            return bodiless.ToProblem();
+            return bodiless;
         await db.Commit(new AuditRecord("post.give", "account", account.Id, $"授予岗位 {post.Said()}"), ct);
-        return TypedResults.Ok(post.Id);
+        return post.Id;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> EndPost(string id, string postId, SignInDb db, CancellationToken ct)
+    private static async Task<Refusal?> EndPost(string id, string postId, SignInDb db, CancellationToken ct)
     {
         var account = await Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct);
         var post = account is null ? null : await db.Posts.FirstOrDefaultAsync(p => p.Id == postId && p.PersonId == account.PersonId, ct);
         if (post is null)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (LastAdministrator.Refuse(await LastAdministrator.Lasting(db, ct), each => each.Id == postId) is { } why)
-            return why.ToProblem();
+            return why;
         await db.Commit(await End(post, id, db, ct), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
     /// <summary>Ends a post with its sessions and tokens; the caller commits.</summary>
@@ -270,17 +270,17 @@ internal static class AccountEndpoints
         return new(disabled ? "account.disable" : "account.enable", "account", account.Id, disabled ? "停用账号" : "启用账号");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Disable(string id, Disabling request, SignInDb db, CancellationToken ct)
+    private static async Task<Refusal?> Disable(string id, Disabling request, SignInDb db, CancellationToken ct)
     {
         if (await Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (db.Caller.Is(account.PersonId))
-            return Vocabulary.Refusal.Of("own-account", "不能停用或启用自己的账号，请由另一位安全管理员办理。").ToProblem();
+            return Vocabulary.Refusal.Of("own-account", "不能停用或启用自己的账号，请由另一位安全管理员办理。");
         await db.Commit(await SetDisabled(account, request.Disabled, db, ct) with { Reason = request.Reason }, ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> SetPassword(
+    private static async Task<Refusal?> SetPassword(
         string id,
         NewPassword request,
         SignInDb db,
@@ -291,17 +291,17 @@ internal static class AccountEndpoints
     )
     {
         if (await Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (db.Caller.Is(account.PersonId))
-            return Vocabulary.Refusal.Of("own-account", "自己的口令请在右上角菜单“修改口令”中修改。").ToProblem();
+            return Vocabulary.Refusal.Of("own-account", "自己的口令请在右上角菜单“修改口令”中修改。");
         var posts = await db.Posts.AsNoTracking().Where(p => p.PersonId == account.PersonId).ToListAsync(ct);
         if (PasswordRules.Faults(await policies.InForce(ct), account, posts, request.Password) is { } why)
-            return Vocabulary.Refusal.OfField("weak-password", "password", why).ToProblem();
+            return Vocabulary.Refusal.OfField("weak-password", "password", why);
         ChangePassword.Set(account, request.Password, mustChange: true, db, users);
         db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == id).ToListAsync(ct));
         await db.Commit(new AuditRecord("account.password", "account", id, "重设口令"), ct);
         await door.Unlock(account);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Vocabulary.Refusal? Bodiless(Post post) =>

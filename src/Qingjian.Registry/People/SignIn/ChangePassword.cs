@@ -10,7 +10,7 @@ internal static class ChangePassword
     /// <param name="Current">May be empty directly after the sign-in with a first password.</param>
     internal sealed record Request(string Current, string Password);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    public static async Task<Refusal?> Handle(
         Request request,
         SignInDb db,
         UserManager<Account> users,
@@ -23,30 +23,30 @@ internal static class ChangePassword
     {
         using var turn = await HashingLine.Enter(ct);
         if (turn is null)
-            return Problems.Make429();
+            return Refusal.TooMany;
         var me = db.Caller.PersonId;
         var account = await sessions.Owner(ct);
         if (request.Current.Length == 0 && !sessions.InUse.CameWithSlip(account, db.Now))
-            return Refusal.OfField("password-current", "current", "请填写原口令。").ToProblem();
+            return Refusal.OfField("password-current", "current", "请填写原口令。");
         if ((request.Current.Length == 0 ? true : await door.Knows(account, request.Current)) is not { } right)
-            return Refusal.OfField("password-locked", "current", "原口令连续输错，已暂时锁定，请稍后再试；忘记口令请联系安全管理员。").ToProblem();
+            return Refusal.OfField("password-locked", "current", "原口令连续输错，已暂时锁定，请稍后再试；忘记口令请联系安全管理员。");
         if (!right)
         {
             await db.Commit(new AuditRecord("account.password-fail", "account", account.Id, "修改口令时原口令不对"), ct);
-            return Refusal.OfField("password-current", "current", "原口令不对，请重新输入；连续输错会暂时锁定。").ToProblem();
+            return Refusal.OfField("password-current", "current", "原口令不对，请重新输入；连续输错会暂时锁定。");
         }
         var policy = await policies.InForce(ct);
         var posts = await db.Posts.AsNoTracking().Where(p => p.PersonId == me).ToListAsync(ct);
         if (PasswordRules.Faults(policy, account, posts, request.Password) is { } why)
-            return Refusal.OfField("weak-password", "password", why).ToProblem();
+            return Refusal.OfField("weak-password", "password", why);
         if (await WasUsed(account, request.Password, policy.Remembered, db, users, ct))
-            return Refusal.OfField("password-reused", "password", $"新口令不能与现在的或最近 {policy.Remembered} 次用过的口令相同。").ToProblem();
+            return Refusal.OfField("password-reused", "password", $"新口令不能与现在的或最近 {policy.Remembered} 次用过的口令相同。");
 
         Set(account, request.Password, mustChange: false, db, users);
         var mine = Sessions.HashOf(Sessions.SecretOf(http.Request)!);
         db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id && s.Hash != mine).ToListAsync(ct));
         await db.Commit(new AuditRecord("account.own-password", "account", account.Id, "修改本人口令"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
     /// <summary>Puts a password in force and keeps the former one's hash; the caller commits.</summary>

@@ -9,12 +9,12 @@ internal static class DemoAccounts
     internal sealed record View(string Name, string Password, string Title, Role Role, string Person);
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGet("/api/demo/accounts", List).Open().WithTags("session").WithSummary("演示账号，仅演示时提供");
+        app.MapGroup("/api").MapGet("/demo/accounts", List).Open().WithTags("session").WithSummary("演示账号，仅演示时提供");
 
-    private static async Task<Results<Ok<List<View>>, ProblemHttpResult>> List(IOptions<AccessOptions> options, SignInDb db, CancellationToken ct)
+    private static async Task<Outcome<List<View>>> List(IOptions<AccessOptions> options, SignInDb db, CancellationToken ct)
     {
         if (!options.Value.Demo)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var rows = await (
             from account in db.Accounts.AsNoTracking()
             join post in db.Posts.AsNoTracking() on account.PersonId equals post.PersonId
@@ -29,6 +29,6 @@ internal static class DemoAccounts
             }
         ).ToListAsync(ct);
         var firsts = rows.GroupBy(r => r.UserName).Select(g => g.OrderBy(r => r.Since).First()).OrderBy(r => r.Role).ThenBy(r => r.UserName);
-        return TypedResults.Ok(firsts.Select(r => new View(r.UserName!, Password, r.Title, r.Role, r.DisplayName)).ToList());
+        return firsts.Select(r => new View(r.UserName!, Password, r.Title, r.Role, r.DisplayName)).ToList();
     }
 }

@@ -20,9 +20,9 @@ internal static class FirstAdministrator
     /// <summary>The code of the link when the house has no account yet; null otherwise.</summary>
     public static async Task<string?> Code(SignInDb db, SetupCode code, CancellationToken ct) => await db.Accounts.AnyAsync(ct) ? null : code.Value;
 
-    public static void Map(IEndpointRouteBuilder app) => app.MapPost("/api/setup", Handle).Open().WithTags("session").WithSummary("创建首个管理员");
+    public static void Map(IEndpointRouteBuilder app) => app.MapGroup("/api").MapPost("/setup", Handle).Open().WithTags("session").WithSummary("创建首个管理员");
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    private static async Task<Refusal?> Handle(
         Request request,
         SetupCode code,
         SignInDb db,
@@ -36,12 +36,11 @@ internal static class FirstAdministrator
         var right = CryptographicOperations.FixedTimeEquals(System.Text.Encoding.UTF8.GetBytes(request.Code), System.Text.Encoding.UTF8.GetBytes(code.Value));
         if (!right || await db.Accounts.AnyAsync(ct))
             return Refusal
-                .Of("setup-code", "链接无效或已经用过。清鉴每次启动都会换一个链接，请在服务器上执行 sudo qingjian address 查看；已有管理员时请直接登录。")
-                .ToProblem();
+                .Of("setup-code", "链接无效或已经用过。清鉴每次启动都会换一个链接，请在服务器上执行 sudo qingjian address 查看；已有管理员时请直接登录。");
         caller.Current = Caller.System;
         var person = NewId.Make();
         if (!(await accounts.Create(request.UserName, request.Password, person, request.Name)).Try(out var account, out var why))
-            return why.ToProblem();
+            return why;
         // No head exists yet who could approve these posts. The link is the right of whoever runs the server.
         List<Post> posts =
         [
@@ -62,7 +61,7 @@ internal static class FirstAdministrator
         db.Office.Add(new() { Small = request.SmallOffice, NoLoggers = request.NoLoggers });
         var policy = db.Policies.Add(new() { Rules = PolicyLines.AtLevelThree(SignInPolicy.Initial) }).Entity.Rules;
         if (PasswordRules.Faults(policy, account, posts, request.Password) is { } weak)
-            return Refusal.OfField("weak-password", "password", weak).ToProblem();
+            return Refusal.OfField("weak-password", "password", weak);
         account.PasswordSince = clock.GetUtcNow();
         db.Add(new OpeningMark { BegunAt = clock.GetUtcNow() });
         await db.Commit(
@@ -75,6 +74,6 @@ internal static class FirstAdministrator
             ct
         );
         await policies.Read(ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

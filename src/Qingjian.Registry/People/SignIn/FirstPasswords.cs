@@ -48,7 +48,7 @@ internal static class ReissuePasswords
 {
     internal sealed record Request(IReadOnlyList<string> AccountIds, bool Forgotten = false);
 
-    public static async Task<Results<Ok<List<PasswordSlip>>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<List<PasswordSlip>>> Handle(
         Request request,
         SignInDb db,
         FirstPasswords passwords,
@@ -58,19 +58,18 @@ internal static class ReissuePasswords
     {
         var ids = request.AccountIds.Distinct().ToList();
         if (ids.Count is 0 or > FirstPasswords.Max)
-            return Refusal.OfField("slips-count", "accountIds", $"请选择1至{FirstPasswords.Max}个账号。").ToProblem();
+            return Refusal.OfField("slips-count", "accountIds", $"请选择1至{FirstPasswords.Max}个账号。");
         var accounts = await AccountEndpoints.Mine(db).Where(a => ids.Contains(a.Id)).OrderBy(a => a.UserName).ToListAsync(ct);
         if (accounts.Count < ids.Count)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (accounts.Exists(account => db.Caller.Is(account.PersonId)))
-            return Refusal.Of("own-account", "自己的口令请在右上角菜单“修改口令”中修改。").ToProblem();
+            return Refusal.Of("own-account", "自己的口令请在右上角菜单“修改口令”中修改。");
         if (!request.Forgotten && accounts.Find(account => !account.MustChange) is { } used)
             return Refusal
-                .Of("password-chosen", $"{used.DisplayName}已经设了自己的口令，不再重发。请刷新后重新选择；本人忘记口令的，打开其账号“重设口令”。")
-                .ToProblem();
+                .Of("password-chosen", $"{used.DisplayName}已经设了自己的口令，不再重发。请刷新后重新选择；本人忘记口令的，打开其账号“重设口令”。");
         using var turn = await HashingLine.Enter(ct);
         if (turn is null)
-            return Problems.Make429();
+            return Refusal.TooMany;
         var people = accounts.ConvertAll(account => account.PersonId);
         var posts = (await db.HeldOn(db.Today).Where(post => people.Contains(post.PersonId)).ToListAsync(ct)).ToLookup(post => post.PersonId);
         var slips = new List<PasswordSlip>();
@@ -81,6 +80,6 @@ internal static class ReissuePasswords
         await db.CommitAll([.. accounts.Select(account => new AuditRecord("account.password", "account", account.Id, $"{done} {account.UserName}"))], ct);
         foreach (var account in accounts)
             await door.Unlock(account);
-        return TypedResults.Ok(slips);
+        return slips;
     }
 }

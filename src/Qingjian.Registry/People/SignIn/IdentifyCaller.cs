@@ -15,7 +15,7 @@ internal static class IdentifyCaller
             await next(http);
     }
 
-    private static async Task<IResult?> Refuse(HttpContext http, IServiceProvider services)
+    private static async Task<Refusal?> Refuse(HttpContext http, IServiceProvider services)
     {
         var (context, address, secret) = (
             services.GetRequiredService<CallerContext>(),
@@ -46,7 +46,7 @@ internal static class IdentifyCaller
     }
 
     // What a person has to do before this call is answered.
-    private static ProblemHttpResult? Owed(HttpContext http, Session session, Account account, Caller caller, SignInPolicy policy, DateTimeOffset now)
+    private static Refusal? Owed(HttpContext http, Session session, Account account, Caller caller, SignInPolicy policy, DateTimeOffset now)
     {
         var endpoint = http.GetEndpoint()?.Metadata;
         if (endpoint?.GetMetadata<AccessRule>() is not { Permission: { } permission })
@@ -55,20 +55,20 @@ internal static class IdentifyCaller
         if (http.Request.Headers["X-Post"] is [{ } shown] && shown != caller.PostId && caller.Together.All(each => each.PostId != shown))
             return Refusal
                 .Of("signed-out", "这个浏览器换了登录的人员或者岗位，本次操作没有办理。请回到原来的岗位再办。")
-                .ToProblem(StatusCodes.Status401Unauthorized);
+                .WithStatus(StatusCodes.Status401Unauthorized);
         // An enrolled phone names its owner, by the id that he had when he enrolled it.
         if (http.Request.Headers["X-Person"] is [{ } owner] && !caller.Is(owner))
             return Refusal
                 .Of("other-person", "这个浏览器现在登录的是别人的账号。请在“我”里用您自己的账号重新登录。")
-                .ToProblem(StatusCodes.Status401Unauthorized);
+                .WithStatus(StatusCodes.Status401Unauthorized);
         var own = http.Request.Path.StartsWithSegments("/api/session");
         if (!own && session.PasswordDue(account, policy, now))
-            return Refusal.Of("password-due", "首次登录，或者口令被重设、到期、过于简单时，须先修改口令才能继续。").ToProblem(StatusCodes.Status403Forbidden);
+            return Refusal.Of("password-due", "首次登录，或者口令被重设、到期、过于简单时，须先修改口令才能继续。").WithStatus(StatusCodes.Status403Forbidden);
         if (!own && session.FactorDue(account, policy, caller))
-            return Refusal.Of("factor-due", "按登录策略，您须先设置动态码才能继续。请刷新页面，按提示设置。").ToProblem(StatusCodes.Status403Forbidden);
+            return Refusal.Of("factor-due", "按登录策略，您须先设置动态码才能继续。请刷新页面，按提示设置。").WithStatus(StatusCodes.Status403Forbidden);
         // A token was made without the second factor, perhaps before there was one.
         if (session.Kind != Sessions.Browser && caller.May(permission) && endpoint.GetMetadata<Reauthentication>() == Reauthentication.Always)
-            return Refusal.Of("browser-only", "这一步不能用令牌办理，请登录后在页面上办理。").ToProblem(StatusCodes.Status403Forbidden);
+            return Refusal.Of("browser-only", "这一步不能用令牌办理，请登录后在页面上办理。").WithStatus(StatusCodes.Status403Forbidden);
         return !HttpMethods.IsGet(http.Request.Method) && caller.May(permission) && endpoint.GetMetadata<Reauthentication>()?.Stops(session, policy, now) == true
             ? ConfirmIdentity.Wanted()
             : null;

@@ -3,9 +3,9 @@ namespace Qingjian.Registry.People.SignIn;
 /// <summary>429 that says when to come again.</summary>
 internal static class Later
 {
-    public static ProblemHttpResult Answer(HttpContext http, TimeSpan wait, Refusal why)
+    public static Refusal Answer(HttpContext http, TimeSpan wait, Refusal why)
     {
         http.Response.Headers.RetryAfter = Math.Max(1, Math.Ceiling(wait.TotalSeconds)).ToString(CultureInfo.InvariantCulture);
-        return why.ToProblem(StatusCodes.Status429TooManyRequests);
+        return why.WithStatus(StatusCodes.Status429TooManyRequests);
     }
 }

@@ -8,7 +8,7 @@ internal static class ListColleagues
     internal sealed record Colleague(string Name, string Post, Role Role);
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapGet("/api/menu/colleagues", Handle).WithTags("菜单").Requires(Permission.ReadSettings).WithSummary("本辖区各岗位可以找谁");
+        app.MapGroup("/api").MapGet("/menu/colleagues", Handle).WithTags("菜单").Requires(Permission.ReadSettings).WithSummary("本辖区各岗位可以找谁");
 
     private static async Task<Ok<List<Colleague>>> Handle(SignInDb db, CancellationToken ct)
     {

@@ -10,7 +10,7 @@ internal static class OpenSession
     [StableSchema("SignInRequest")]
     internal sealed record Request(string Name, string Password, string? Code = null);
 
-    public static async Task<Results<Ok<SessionView>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<SessionView>> Handle(
         Request request,
         CredentialChecker door,
         Sessions sessions,
@@ -27,7 +27,7 @@ internal static class OpenSession
         if (turn is null)
         {
             await failures.Sum(null);
-            return Problems.Make429();
+            return Refusal.TooMany;
         }
         if (
             !(await door.Admit(request.Name, request.Password, string.IsNullOrWhiteSpace(request.Code) ? null : request.Code)).Try(
@@ -35,10 +35,10 @@ internal static class OpenSession
                 out var why
             )
         )
-            return why.ToProblem(StatusCodes.Status401Unauthorized);
+            return why.WithStatus(StatusCodes.Status401Unauthorized);
         // Only now can a password that was chosen under a laxer policy be judged. It still lets him in, to change it.
         if (PasswordRules.Weakness(await policies.InForce(ct), request.Password) is not null)
             admitted.Account.MustChange = true;
-        return TypedResults.Ok(await sessions.Open(admitted, outside: false, http, ct));
+        return await sessions.Open(admitted, outside: false, http, ct);
     }
 }

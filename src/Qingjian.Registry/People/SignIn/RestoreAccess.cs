@@ -14,7 +14,7 @@ internal static class RestoreAccess
         accounts.MapPost("/{id}/unlock", Unlock).Requires(Permission.ManagePeople).WithSummary("解除账号的锁定");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> ResetFactor(
+    private static async Task<Refusal?> ResetFactor(
         string id,
         Request request,
         SignInDb db,
@@ -24,13 +24,13 @@ internal static class RestoreAccess
     )
     {
         if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (Fault(account, request, db) is { } why)
-            return why.ToProblem();
+            return why;
         await ForgetFactor(account, db, factors, ct);
         await db.Commit(new AuditRecord("factor.reset", "account", id, $"重置动态码 {account.UserName}") { Reason = request.Reason }, ct);
         await door.Unlock(account);
-        return TypedResults.NoContent();
+        return null;
     }
 
     /// <summary>For the only security administrator, whom nobody can help on a page. It is the right of whoever runs the server.</summary>
@@ -56,23 +56,16 @@ internal static class RestoreAccess
         db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == id).ToListAsync(ct));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Unlock(
-        string id,
-        Request request,
-        SignInDb db,
-        CredentialChecker door,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("inbox")]
+    private static async Task<Refusal?> Unlock(string id, Request request, SignInDb db, CredentialChecker door, CancellationToken ct)
     {
         if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (Fault(account, request, db) is { } why)
-            return why.ToProblem();
+            return why;
         await db.Commit(new AuditRecord("account.unlock", "account", id, $"解除锁定 {account.UserName}") { Reason = request.Reason }, ct);
         await door.Unlock(account);
-        live.Raise("inbox");
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Refusal? Fault(Account account, Request request, SignInDb db) =>

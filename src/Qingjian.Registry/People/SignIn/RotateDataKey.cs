@@ -17,12 +17,12 @@ internal static class RotateDataKey
 
     private static async Task<Ok<KeyRotation.View>> Show(KeyRotation rotation, CancellationToken ct) => TypedResults.Ok(await rotation.Show(ct));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(Request request, KeyRotation rotation, ISuperiors superiors, CancellationToken ct)
+    private static async Task<Refusal?> Handle(Request request, KeyRotation rotation, ISuperiors superiors, CancellationToken ct)
     {
         if (await superiors.Hold(Role.SecurityAdministrator, ct))
-            return Refusal.Of("data-key-of-superior", "数据密钥对整个系统有效，请由上级的安全管理员更换。").ToProblem();
+            return Refusal.Of("data-key-of-superior", "数据密钥对整个系统有效，请由上级的安全管理员更换。");
         if (!Enum.IsDefined(request.Suite))
-            return Refusal.OfField("data-key-suite", "suite", "算法请从列出的选项中选择。").ToProblem();
-        return await rotation.Rotate(request.After, request.Suite, ct) ? TypedResults.NoContent() : Problems.ChangedByOther();
+            return Refusal.OfField("data-key-suite", "suite", "算法请从列出的选项中选择。");
+        return await rotation.Rotate(request.After, request.Suite, ct) ? null : Refusal.ChangedByOther;
     }
 }

@@ -62,10 +62,10 @@ internal static class ScreenKey
         );
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Hang(Request request, SignInDb db, HttpContext http, CancellationToken ct)
+    private static async Task<Refusal?> Hang(Request request, SignInDb db, HttpContext http, CancellationToken ct)
     {
         if (request.Days is < 1 or > LongestDays)
-            return Refusal.OfField("screen-days", "days", $"挂屏的天数应在1到{LongestDays}之间。").ToProblem();
+            return Refusal.OfField("screen-days", "days", $"挂屏的天数应在1到{LongestDays}之间。");
         var (me, secret) = (db.Caller, Sessions.NewSecret());
         var account = await db.Accounts.AsNoTracking().FirstAsync(each => each.PersonId == me.PersonId, ct);
         await Forget(db, http, ct);
@@ -97,7 +97,7 @@ internal static class ScreenKey
                 IsEssential = true,
             }
         );
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static async Task<NoContent> TakeDown(SignInDb db, HttpContext http, CancellationToken ct)

@@ -49,7 +49,7 @@ internal static class SessionEndpoints
         tokens.MapDelete("/{id}", End).Requires(Permission.SignedIn).WithSummary("撤销本人的会话或令牌");
     }
 
-    private static async Task<Results<Ok<SessionView>, ProblemHttpResult>> Get(SignInDb db, RegistryDb registry, Sessions sessions, CancellationToken ct)
+    private static async Task<Outcome<SessionView>> Get(SignInDb db, RegistryDb registry, Sessions sessions, CancellationToken ct)
     {
         var account = await sessions.Owner(ct);
         var posts = await db.PostsOf(account, ct);
@@ -57,12 +57,10 @@ internal static class SessionEndpoints
         // One's own posts name their enterprises, also those that the post in force does not see.
         var firms = posts.Select(p => p.EnterpriseId).OfType<string>().ToList();
         var names = await registry.Enterprises.IgnoreQueryFilters().Where(e => firms.Contains(e.Id)).ToDictionaryAsync(e => e.Id, e => e.Name, ct);
-        return TypedResults.Ok(
-            view with
+        return view with
             {
                 Posts = [.. view.Posts.Select(post => post with { Enterprise = post.EnterpriseId is { } firm ? names.GetValueOrDefault(firm) : null })],
-            }
-        );
+            };
     }
 
     // Posts for enterprises are looked at together instead, and what waits in a joined post is in his inbox.
@@ -89,7 +87,7 @@ internal static class SessionEndpoints
         return TypedResults.NoContent();
     }
 
-    private static async Task<Results<Ok<SessionView>, ProblemHttpResult>> Switch(
+    private static async Task<Outcome<SessionView>> Switch(
         SwitchPost request,
         SignInDb db,
         RegistryDb registry,
@@ -105,12 +103,12 @@ internal static class SessionEndpoints
         var today = BeijingTime.DayOf(clock.GetUtcNow());
         var post = await db.HeldOn(today).FirstOrDefaultAsync(p => p.Id == request.PostId && p.PersonId == me.PersonId, ct);
         if (post is null)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var hash = Sessions.HashOf(Sessions.SecretOf(http.Request)!);
         var session = await db.Sessions.FirstAsync(s => s.Hash == hash, ct);
         var guarded = session.Kind != Sessions.Browser && post.Id != session.PostId && (await policies.InForce(ct)).FactorRoles.Contains(post.Role);
         if (guarded && !(await sessions.Owner(ct)).TwoFactorEnabled)
-            return Refusal.Of("factor-due", "按登录策略，这个岗位须先设置动态码。请登录后在页面上设置。").ToProblem(StatusCodes.Status403Forbidden);
+            return Refusal.Of("factor-due", "按登录策略，这个岗位须先设置动态码。请登录后在页面上设置。").WithStatus(StatusCodes.Status403Forbidden);
         var all = request.Together && post.EnterpriseId is not null ? await sessions.PostsOf(me.PersonId, ct) : [post];
         (session.PostId, session.Together) = (post.Id, all.Count > 1);
         caller.Current = Sessions.CallerOf(await db.Accounts.AsNoTracking().FirstAsync(a => a.Id == session.AccountId, ct), all, me.Address);
@@ -125,7 +123,7 @@ internal static class SessionEndpoints
         return TypedResults.Ok(rows.ConvertAll(s => new TokenView(s.Hash, s.Name, s.Kind, s.CreatedAt, s.SeenAt, s.EndsAt, s.Address, s.Hash == own)));
     }
 
-    private static async Task<Results<Ok<TokenMade>, ProblemHttpResult>> Make(
+    private static async Task<Outcome<TokenMade>> Make(
         NewToken request,
         SignInDb db,
         CallerContext caller,
@@ -134,7 +132,7 @@ internal static class SessionEndpoints
     )
     {
         if (request.Days is < 1 or > LongestTokenDays || string.IsNullOrWhiteSpace(request.Name) || request.Name.Length > 100)
-            return Vocabulary.Refusal.Of("token-input", $"请填写令牌名称（100 字以内），有效期 1 到 {LongestTokenDays} 天。").ToProblem();
+            return Vocabulary.Refusal.Of("token-input", $"请填写令牌名称（100 字以内），有效期 1 到 {LongestTokenDays} 天。");
         var me = caller.Current;
         var account = await db.Accounts.AsNoTracking().FirstAsync(a => a.PersonId == me.PersonId, ct);
         var secret = Sessions.NewSecret();
@@ -154,17 +152,17 @@ internal static class SessionEndpoints
         };
         db.Sessions.Add(token);
         await db.Commit(new AuditRecord("token.make", "account", account.Id, $"新建个人令牌 {token.Name}"), ct);
-        return TypedResults.Ok(new TokenMade(secret, token.EndsAt));
+        return new TokenMade(secret, token.EndsAt);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> End(string id, SignInDb db, CancellationToken ct)
+    private static async Task<Refusal?> End(string id, SignInDb db, CancellationToken ct)
     {
         var session = await Mine(db).FirstOrDefaultAsync(s => s.Hash == id, ct);
         if (session is null)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.Sessions.Remove(session);
         await db.Commit(new AuditRecord("session.end", "account", session.AccountId, $"结束会话或令牌 {session.Name}"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static IQueryable<Session> Mine(SignInDb db)

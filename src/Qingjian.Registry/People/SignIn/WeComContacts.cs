@@ -49,21 +49,21 @@ internal sealed class WeComContacts(SignInDb db) : IEnterpriseContacts
     private static async Task<Ok<Own>> Show(SignInDb db, CancellationToken ct) =>
         TypedResults.Ok(new Own(await db.Accounts.Where(account => account.PersonId == db.Caller.PersonId).Select(account => account.WeCom).FirstAsync(ct)));
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Enter(Request request, SignInDb db, CancellationToken ct) =>
+    private static async Task<Refusal?> Enter(Request request, SignInDb db, CancellationToken ct) =>
         await Keep(await db.Accounts.FirstAsync(account => account.PersonId == db.Caller.PersonId, ct), request, db, ct);
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> EnterFor(string id, Request request, SignInDb db, CancellationToken ct) =>
+    private static async Task<Refusal?> EnterFor(string id, Request request, SignInDb db, CancellationToken ct) =>
         await AccountEndpoints.Mine(db).FirstOrDefaultAsync(account => account.Id == id, ct) is { } account
             ? await Keep(account, request, db, ct)
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Keep(Account account, Request request, SignInDb db, CancellationToken ct)
+    private static async Task<Refusal?> Keep(Account account, Request request, SignInDb db, CancellationToken ct)
     {
         var empty = string.IsNullOrWhiteSpace(request.Account);
         if (!empty && WeComAccount.Read(request.Account) is null)
-            return Refusal.OfField("wecom-account", "account", WeComAccount.Wanted).ToProblem();
+            return Refusal.OfField("wecom-account", "account", WeComAccount.Wanted);
         account.WeCom = empty ? null : WeComAccount.Read(request.Account);
         await db.Commit(new AuditRecord("account.wecom", "account", account.Id, empty ? "清空企业微信账号" : "更改企业微信账号"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

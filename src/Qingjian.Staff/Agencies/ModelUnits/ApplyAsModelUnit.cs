@@ -18,7 +18,7 @@ internal static class ApplyAsModelUnit
         return await standing.AnyAsync(each => each.OrganisationId == unit.Id, ct) ? Twice(unit) : unit;
     }
 
-    public static async Task<Results<Ok<Applied>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Applied>> Handle(
         Request request,
         StaffDb db,
         Workflow<ModelUnitReview> workflow,
@@ -30,15 +30,15 @@ internal static class ApplyAsModelUnit
     {
         var sheet = law.On(db.Today);
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (!(await Applicant(db, personnel, ct)).Try(out var unit, out var why))
-            return why.ToProblem();
+            return why;
         if (!ModelUnitMark.For(sheet.Body.Items, request.Marks, explained: false).Try(out var marks, out why))
-            return why.ToProblem();
+            return why;
         if (
             !(await holders.Holding(Permission.KeepStaffFiles, ct)).Values.Any(post => Above(unit).StartsWith(DivisionScope.Prefix(post), StringComparison.Ordinal))
         )
-            return Refusal.Of("model-unit-no-reviewer", "上一级机关在本系统里没有可以评审的岗位，请先请安全管理员为其设置岗位。").ToProblem();
+            return Refusal.Of("model-unit-no-reviewer", "上一级机关在本系统里没有可以评审的岗位，请先请安全管理员为其设置岗位。");
         var review = new ModelUnitReview
         {
             Id = NewId.Make(),
@@ -64,9 +64,9 @@ internal static class ApplyAsModelUnit
             await db.DiscardChanges();
             if ((await Applicant(db, personnel, ct)).Try(out _, out why))
                 throw;
-            return why.ToProblem();
+            return why;
         }
-        return TypedResults.Ok(new Applied(review.Id));
+        return new Applied(review.Id);
     }
 
     private static Refusal Twice(OrganisationCard unit) => Refusal.Of("model-unit-twice", $"{unit.ShortName}已经申报或者已是示范单位，请在列表里查看。");

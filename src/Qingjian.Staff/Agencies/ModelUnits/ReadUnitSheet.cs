@@ -9,7 +9,7 @@ internal static class ReadUnitSheet
 
     internal sealed record Line(ModelUnitItem Item, GaugeReading? Reading, int? Own, string? OwnNote, int? Points, string? Note, string? Seen);
 
-    public static async Task<Results<Ok<Sheet>, ProblemHttpResult>> Empty(
+    public static async Task<Outcome<Sheet>> Empty(
         StaffDb db,
         IPersonnel personnel,
         ModelUnitLaw law,
@@ -18,18 +18,16 @@ internal static class ReadUnitSheet
     )
     {
         if (!(await ApplyAsModelUnit.Applicant(db, personnel, ct)).Try(out var unit, out var why))
-            return why.ToProblem();
+            return why;
         var (sheet, read) = (law.On(db.Today), await gauges.Of(unit.Id, ct));
         var lines = sheet.Body.Items.Select(item => new Line(item, read(item), null, null, null, null, null));
-        return TypedResults.Ok(new Sheet(unit.ShortName, sheet.Document, sheet.Sha256, sheet.Body.PassPoints, [.. lines]));
+        return new Sheet(unit.ShortName, sheet.Document, sheet.Sha256, sheet.Body.PassPoints, [.. lines]);
     }
 
-    public static async Task<Results<Ok<Sheet>, ProblemHttpResult>> Filled(string id, StaffDb db, ModelUnitLaw law, UnitGauges gauges, CancellationToken ct)
+    public static async Task<Outcome<Sheet>> Filled([ById<StaffDb>] ModelUnitReview review, ModelUnitLaw law, UnitGauges gauges, CancellationToken ct)
     {
-        if (await db.Set<ModelUnitReview>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { } review)
-            return Problems.NotFound();
         var (sheet, read) = (law.On(BeijingTime.DayOf(review.AppliedAt)), await gauges.Of(review.OrganisationId, ct));
         var lines = review.Lines.Select(line => new Line(line.Item, read(line.Item), line.Own, line.OwnNote, line.Points, line.Note, line.Seen));
-        return TypedResults.Ok(new Sheet(review.OrganisationName, sheet.Document, sheet.Sha256, review.PassPoints, [.. lines]));
+        return new Sheet(review.OrganisationName, sheet.Document, sheet.Sha256, review.PassPoints, [.. lines]);
     }
 }

@@ -11,10 +11,8 @@ internal static class ApplyForExemption
 
     internal sealed record Applied(string Id);
 
-    public static async Task<Results<Ok<Applied>, ProblemHttpResult>> Handle(Request request, StaffDb db, Workflow<Exemption> workflow, CancellationToken ct)
+    public static async Task<Outcome<Applied>> Handle([Validated] Request request, StaffDb db, Workflow<Exemption> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var (caller, year) = (db.Caller, db.Today.Year);
         var exemption = new Exemption
         {
@@ -30,6 +28,6 @@ internal static class ApplyForExemption
             AppliedAt = db.Now,
         };
         await workflow.Commit(exemption, workflow.BeginCreate(exemption, "apply", "申请", ct));
-        return TypedResults.Ok(new Applied(exemption.Id));
+        return new Applied(exemption.Id);
     }
 }

@@ -12,22 +12,14 @@ internal static class IssueUniform
         [FormField("提前换发的理由", Optional = true, Hint = "使用年限未满而换发的填写。")] string? Reason = null
     );
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
-        Request request,
-        StaffDb db,
-        IPersonnel personnel,
-        UniformLaw law,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people")]
+    public static async Task<Refusal?> Handle([Validated] Request request, StaffDb db, IPersonnel personnel, UniformLaw law, CancellationToken ct)
     {
-        if (FormFields.Validate(request, db.Today) is { } fault)
-            return fault.ToProblem();
         if (await personnel.Find(request.PersonId, ct) is not { Left: false } person)
-            return Refusal.OfField("uniform-person", "personId", "请选择管辖范围内没有离岗的人员。").ToProblem();
+            return Refusal.OfField("uniform-person", "personId", "请选择管辖范围内没有离岗的人员。");
         var before = (await db.UniformIssues.AsNoTracking().Where(each => each.PersonId == person.Id).ToListAsync(ct)).ToLookup(each => each.Garment);
         if (!Chosen(request, law.On(request.IssuedOn), before).Try(out var garments, out var why))
-            return why.ToProblem();
+            return why;
         foreach (var garment in garments)
         {
             var allowance = garment.In(request.Zone)!;
@@ -52,28 +44,21 @@ internal static class IssueUniform
             new AuditRecord("uniform.issue", "person", person.Id, title) { Reason = UserInput.Text(request.Reason) is { Length: > 0 } said ? said : null },
             ct
         );
-        live.Raise("people");
-        return TypedResults.NoContent();
+        return null;
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(
-        string id,
-        StaffDb db,
-        IPersonnel personnel,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people")]
+    public static async Task<Refusal?> Remove(string id, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
         var issue = await db.UniformIssues.SingleOrDefaultAsync(each => each.Id == id, ct);
         if (issue is null || await personnel.Find(issue.PersonId, ct) is not { } person)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.UniformIssues.Remove(issue);
         await db.Commit(
             new AuditRecord("uniform.remove", "person", person.Id, $"删除{person.Name}{BeijingTime.InChinese(issue.IssuedOn)}配发{issue.Name}的记录"),
             ct
         );
-        live.Raise("people");
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Outcome<List<Garment>> Chosen(Request request, IReadOnlyList<Garment> all, ILookup<string, UniformIssue> before)

@@ -21,7 +21,7 @@ internal static class SetKindPrice
         [FormField("参考单价（元）", Optional = true, Hint = "用于您管辖范围内的各单位。留空则用上级的参考单价，再没有就用本市的购置均价。")] Money? Price = null
     );
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    public static async Task<Refusal?> Handle(
         string kind,
         Request request,
         StaffDb db,
@@ -31,9 +31,9 @@ internal static class SetKindPrice
     )
     {
         if (law.Now.Find(kind) is not { } found)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (Purchase.Fault(request.Price) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var id = $"{db.Caller.DivisionCode}-{kind}";
         var price = await db.FindAsync<KindPrice>([id], ct)
             ?? db.Add(
@@ -48,6 +48,6 @@ internal static class SetKindPrice
         var said = request.Price is { } yuan ? $"定为{yuan}元" : "取消";
         await db.Commit(new AuditRecord("equipment-gap.price", ListGaps.Type, id, $"{found.Name}的参考单价{said}"), ct);
         live.Raise(DeviceStateMachine.Table.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -21,7 +21,7 @@ internal static class SetPremises
         [FormField("办公室间数", Optional = true, Hint = "不知道的留空，按间数配备的装备显示为未知。")] decimal? Offices = null
     );
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    public static async Task<Refusal?> Handle(
         string id,
         Request request,
         StaffDb db,
@@ -31,15 +31,15 @@ internal static class SetPremises
     )
     {
         if ((await holders.All(ct)).FirstOrDefault(each => each.Card.Id == id) is not { Card: var card })
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (request.Offices is { } offices && (offices is < 0 or > MaxOffices || !decimal.IsInteger(offices)))
-            return Refusal.OfField("premises-offices", "offices", $"办公室间数应为0到{MaxOffices}的整数。").ToProblem();
+            return Refusal.OfField("premises-offices", "offices", $"办公室间数应为0到{MaxOffices}的整数。");
         var premises = await db.Set<Premises>().IgnoreQueryFilters().FirstOrDefaultAsync(each => each.Id == id, ct)
             ?? db.Add(new Premises { Id = id, Division = card.Division }).Entity;
         (premises.Division, premises.Offices, premises.Applies) = (card.Division, (int?)request.Offices, request.Applies);
         var said = $"{(request.Applies ? "适用" : "不适用")}装备标准，办公室{(premises.Offices is { } count ? $"{count}间" : "间数未填")}";
         await db.Commit(new AuditRecord("equipment-gap.premises", ListGaps.Type, id, $"{card.ShortName}{said}"), ct);
         live.Raise(DeviceStateMachine.Table.Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 }

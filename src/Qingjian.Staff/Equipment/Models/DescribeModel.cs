@@ -13,7 +13,7 @@ internal static class DescribeModel
         [FormField("说明书", Optional = true)] IReadOnlyList<string>? ManualIds = null
     );
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    public static async Task<Refusal?> Handle(
         string id,
         Request request,
         StaffDb db,
@@ -22,17 +22,17 @@ internal static class DescribeModel
     )
     {
         if (await ReadModel.Find(db, id, ct) is not { } model)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!model.IsKeptBy(db.Caller))
-            return Refusal.Of("model-of-others", "这个型号的资料由其他单位维护，请联系该单位或者上级修改。").ToProblem();
+            return Refusal.Of("model-of-others", "这个型号的资料由其他单位维护，请联系该单位或者上级修改。");
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (!(await guideFiles.Take(request.VideoIds, model.Videos, "videoIds", ct)).Try(out var videos, out var why))
-            return why.ToProblem();
+            return why;
         if (videos.Find(file => !file.Type.StartsWith("video/", StringComparison.Ordinal)) is { } other)
-            return Refusal.OfField("model-video", "videoIds", $"“{other.Name}”不是视频，请放到说明书里。").ToProblem();
+            return Refusal.OfField("model-video", "videoIds", $"“{other.Name}”不是视频，请放到说明书里。");
         if (!(await guideFiles.Take(request.ManualIds, model.Manuals, "manualIds", ct)).Try(out var manuals, out why))
-            return why.ToProblem();
+            return why;
         db.ExpectVersion(model, request.Version);
         (model.Maker, model.Parameters, model.Troubleshooting) = (
             UserInput.Line(request.Maker),
@@ -43,6 +43,6 @@ internal static class DescribeModel
         if (model.KeptBy.Length == 0)
             model.KeptBy = db.Caller.DivisionCode;
         await db.Commit(new AuditRecord("equipment-model.describe", DeviceModel.Type, id, $"修改型号资料 {model.KindName} {model.Name}"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -17,14 +17,12 @@ internal static class ReadModel
     public static Task<DeviceModel?> Find(StaffDb db, string id, CancellationToken ct) =>
         db.Set<DeviceModel>().FirstOrDefaultAsync(model => model.Id == id && db.Set<Device>().Any(device => device.ModelId == id), ct);
 
-    private static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, CancellationToken ct) =>
+    private static async Task<Outcome<View>> Handle(string id, StaffDb db, CancellationToken ct) =>
         await Find(db, id, ct) is { } model
-            ? TypedResults.Ok(
-                new View(model.Name, model.Guide(), await db.Set<Device>().CountAsync(d => d.ModelId == id, ct), model.IsKeptBy(db.Caller), model.Version)
-            )
-            : Problems.NotFound();
+            ? new View(model.Name, model.Guide(), await db.Set<Device>().CountAsync(d => d.ModelId == id, ct), model.IsKeptBy(db.Caller), model.Version)
+            : Refusal.NotFound;
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> File(
+    private static async Task<Outcome<FileStreamHttpResult>> File(
         string id,
         string fileId,
         StaffDb db,

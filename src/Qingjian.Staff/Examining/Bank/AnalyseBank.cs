@@ -8,10 +8,10 @@ internal static class AnalyseBank
     /// <param name="Least">Attempts below which a question has no measures.</param>
     internal sealed record View(string Course, int Papers, int Least, IReadOnlyList<Item> Questions);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, Banks banks, CancellationToken ct)
+    public static async Task<Outcome<View>> Handle(string id, StaffDb db, Banks banks, CancellationToken ct)
     {
         if (await (await banks.Courses(ct)).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } course)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var bank = await db.ExamQuestions.AsNoTracking().Where(q => q.CourseId == id).OrderBy(q => q.EnteredAt).ThenBy(q => q.Id).ToListAsync(ct);
         var (tried, papers) = (bank.ToDictionary(q => q.Id, q => (Question: q, Attempts: new List<Attempt>())), 0);
         await foreach (var sitting in db.Sittings.AsNoTracking().Where(s => s.CourseId == id && s.Score != null).AsAsyncEnumerable().WithCancellation(ct))
@@ -25,6 +25,6 @@ internal static class AnalyseBank
             from q in bank
             let attempts = tried[q.Id].Attempts
             select new Item(q.Id, q.Kind, q.Stem, attempts.Count, ItemMeasures.Difficulty(attempts), ItemMeasures.Discrimination(attempts));
-        return TypedResults.Ok(new View(course.Title, papers, ItemMeasures.Min, [.. items]));
+        return new View(course.Title, papers, ItemMeasures.Min, [.. items]);
     }
 }

@@ -21,22 +21,22 @@ internal static class KeepQuestions
 
     internal sealed record Entered(string Id);
 
-    public static async Task<Results<Ok<Entered>, ProblemHttpResult>> Enter(Entry request, StaffDb db, Banks banks, LiveSignals live, CancellationToken ct)
+    public static async Task<Outcome<Entered>> Enter(Entry request, StaffDb db, Banks banks, LiveSignals live, CancellationToken ct)
     {
         if (await (await banks.Courses(ct)).FirstOrDefaultAsync(course => course.Id == request.CourseId, ct) is not { } course)
-            return Refusal.OfField("exam-course", "courseId", "请选择本单位开设的课程。").ToProblem();
+            return Refusal.OfField("exam-course", "courseId", "请选择本单位开设的课程。");
         var question = ExamQuestion.Of(course, request.Kind, db.Now);
         List<Refusal> faults = [];
         QuestionForm.Fill(question, request.Stem, request.Options, request.Solution, request.Explanation, faults);
         if (await Unfit(question, faults, db, ct) is { } why)
-            return why.ToProblem();
+            return why;
         db.Add(question);
         await db.Commit(new AuditRecord($"{Type}.enter", Type, question.Id, $"{course.Title} 录入{question.Kind.InChinese()}"), ct);
         live.Raise(Topic);
-        return TypedResults.Ok(new Entered(question.Id));
+        return new Entered(question.Id);
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Correct(
+    public static async Task<Refusal?> Correct(
         string id,
         Correction request,
         StaffDb db,
@@ -46,31 +46,30 @@ internal static class KeepQuestions
     )
     {
         if (await (await banks.Questions(ct)).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } question)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.ExpectVersion(question, request.Version);
         List<Refusal> faults = [];
         QuestionForm.Fill(question, request.Stem, request.Options, request.Solution, request.Explanation, faults);
         if (await Unfit(question, faults, db, ct) is { } why)
-            return why.ToProblem();
+            return why;
         await db.Commit(new AuditRecord($"{Type}.correct", Type, id, $"修改{question.Kind.InChinese()}"), ct);
         live.Raise(Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(string id, StaffDb db, Banks banks, LiveSignals live, CancellationToken ct)
+    public static async Task<Refusal?> Remove(string id, StaffDb db, Banks banks, LiveSignals live, CancellationToken ct)
     {
         if (await (await banks.Questions(ct)).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } question)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var stock = (await banks.Stock(question.CourseId, ct))[question.Kind];
         var open = await db.Exams.AsNoTracking().Where(exam => exam.CourseId == question.CourseId && exam.State == ExamState.Open).ToListAsync(ct);
         if (open.Find(exam => exam.Parts.Any(part => part.Kind == question.Kind && part.Count >= stock)) is { } needing)
             return Refusal
-                .Of("exam-question-needed", $"删除后，“{needing.Title}”就抽不够{question.Kind.InChinese()}了。请先补充一道，或者等考试结束。")
-                .ToProblem();
+                .Of("exam-question-needed", $"删除后，“{needing.Title}”就抽不够{question.Kind.InChinese()}了。请先补充一道，或者等考试结束。");
         db.Remove(question);
         await db.Commit(new AuditRecord($"{Type}.remove", Type, id, $"删除{question.Kind.InChinese()}"), ct);
         live.Raise(Topic);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static async Task<Refusal?> Unfit(ExamQuestion question, List<Refusal> faults, StaffDb db, CancellationToken ct)

@@ -24,7 +24,7 @@ internal static class SetExam
 
     internal sealed record Published(string Id);
 
-    public static async Task<Results<Ok<Published>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Published>> Handle(
         Request request,
         StaffDb db,
         Banks banks,
@@ -33,12 +33,12 @@ internal static class SetExam
     )
     {
         if (await (await banks.Courses(ct)).FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, ct) is not { } course)
-            return Refusal.OfField("exam-course", "courseId", "请选择本单位正在开设的课程。").ToProblem();
+            return Refusal.OfField("exam-course", "courseId", "请选择本单位正在开设的课程。");
         if (
             request.SessionId is { } session
             && !await db.TrainingSessions.AnyAsync(s => s.Id == session && s.CourseId == course.Id && s.State != TrainingSessionState.Cancelled, ct)
         )
-            return Refusal.Of("exam-session", "这个培训班已经取消，或者上的不是这门课程。").ToProblem();
+            return Refusal.Of("exam-session", "这个培训班已经取消，或者上的不是这门课程。");
         List<ExamPart> parts = [.. request.Parts.Where(part => part is { Count: not 0 }).OrderBy(part => part.Kind)];
         if (
             (
@@ -49,7 +49,7 @@ internal static class SetExam
             ) is
             { } why
         )
-            return why.ToProblem();
+            return why;
         var id = NewId.Make();
         var exam = new Exam
         {
@@ -81,7 +81,7 @@ internal static class SetExam
                     }
                 )
         );
-        return TypedResults.Ok(new Published(id));
+        return new Published(id);
     }
 
     private static double Full(List<ExamPart> parts) => parts.Sum(part => part.Count * part.Points);

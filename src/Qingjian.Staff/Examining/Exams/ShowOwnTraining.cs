@@ -55,23 +55,21 @@ internal static class ShowOwnTraining
     }
 
     /// <summary>For the page of a person, in whichever post he sat them.</summary>
-    public static async Task<Results<Ok<Record>, ProblemHttpResult>> OfPerson(string id, StaffDb db, IPersonnel personnel, CancellationToken ct)
+    public static async Task<Outcome<Record>> OfPerson(string id, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
         if (await personnel.Find(id, ct) is null)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var shown = db.Caller.Is(id) || db.Caller.May(Permission.KeepStaffFiles) || db.Caller.May(Permission.RunTraining);
         var sittings = db.Sittings.IgnoreQueryFilters().Where(s => s.PersonId == id).OrderByDescending(s => s.BegunAt);
-        return TypedResults.Ok(new Record(shown ? await sittings.Select(AsResult).ToListAsync(ct) : null));
+        return new Record(shown ? await sittings.Select(AsResult).ToListAsync(ct) : null);
     }
 
-    public static async Task<Results<Ok<Chance>, ProblemHttpResult>> InExam(string id, StaffDb db, Candidacy candidacy, CancellationToken ct)
+    public static async Task<Outcome<Chance>> InExam([ById<StaffDb>] Exam exam, StaffDb db, Candidacy candidacy, CancellationToken ct)
     {
-        if (await db.Exams.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } exam)
-            return Problems.NotFound();
-        if (await candidacy.Sittings.Where(s => s.ExamId == id).Select(AsResult).FirstOrDefaultAsync(ct) is { } sat)
-            return TypedResults.Ok(new Chance(null, null, sat));
+        if (await candidacy.Sittings.Where(s => s.ExamId == exam.Id).Select(AsResult).FirstOrDefaultAsync(ct) is { } sat)
+            return new Chance(null, null, sat);
         var (barred, now) = (await candidacy.Guard(exam, ct), db.Now);
         var waits = barred is null && exam.State == ExamState.Open && now < exam.OpensAt;
-        return TypedResults.Ok(new Chance((barred ?? BeginSitting.NotNow(exam, now))?.Message, waits ? (exam.OpensAt - now).TotalMilliseconds : null, null));
+        return new Chance((barred ?? BeginSitting.NotNow(exam, now))?.Message, waits ? (exam.OpensAt - now).TotalMilliseconds : null, null);
     }
 }

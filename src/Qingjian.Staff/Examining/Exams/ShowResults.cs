@@ -11,14 +11,11 @@ internal static class ShowResults
     /// <param name="Mean">Null while no paper is marked.</param>
     internal sealed record View(IReadOnlyList<Figure> Figures, IReadOnlyList<Figure> Tenths, double? Mean, bool Own);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, CancellationToken ct)
+    public static async Task<Outcome<View>> Handle([ById<StaffDb>] Exam exam, StaffDb db, CancellationToken ct)
     {
-        if (await db.Exams.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } exam)
-            return Problems.NotFound();
-        var sat = await db.Sittings.Where(s => s.ExamId == id).Select(s => new { s.State, s.Score }).ToListAsync(ct);
-        var path = $"/sittings?examId={id}";
-        return TypedResults.Ok(
-            new View(
+        var sat = await db.Sittings.Where(s => s.ExamId == exam.Id).Select(s => new { s.State, s.Score }).ToListAsync(ct);
+        var path = $"/sittings?examId={exam.Id}";
+        return new View(
                 [
                     new("参考", sat.Count, "人", "已经开始答题的人", path),
                     .. Enum.GetValues<SittingState>()
@@ -33,8 +30,7 @@ internal static class ShowResults
                 [.. Enumerable.Range(0, 10).Select(Tenth)],
                 sat.Average(s => s.Score),
                 Centre.IsOf(exam.Division, db.Caller)
-            )
-        );
+            );
 
         Figure Tenth(int at)
         {

@@ -13,7 +13,7 @@ internal static class BeginSitting
         : now < exam.OpensAt ? Refusal.Of("exam-early", $"{PaperWords.Of(exam.OpensAt)}开考，请到时再来。")
         : null;
 
-    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Begun>> Handle(
         string id,
         StaffDb db,
         Candidacy candidacy,
@@ -23,16 +23,16 @@ internal static class BeginSitting
     )
     {
         if (await db.Exams.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } exam)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var earlier = candidacy.Sittings.Where(s => s.ExamId == id).Select(s => new Begun(s.Id));
         if (await earlier.FirstOrDefaultAsync(ct) is { } begun)
-            return TypedResults.Ok(begun);
+            return begun;
         var now = db.Now;
         if ((await candidacy.Guard(exam, ct) ?? NotNow(exam, now)) is { } why)
-            return why.ToProblem();
+            return why;
         var questions = await Draw(exam, db, ct);
         if (questions.Count < exam.Parts.Sum(part => part.Count))
-            return Refusal.Of("exam-bank-short", "题库里的题不够组卷，请联系组织考试的单位补充。").ToProblem();
+            return Refusal.Of("exam-bank-short", "题库里的题不够组卷，请联系组织考试的单位补充。");
         var sitting = new Sitting
         {
             Id = NewId.Make(),
@@ -53,13 +53,13 @@ internal static class BeginSitting
         try
         {
             await workflow.Commit(sitting, workflow.BeginCreate(sitting, "begin", "开始答题", ct).WithoutInboxSignal());
-            return TypedResults.Ok(new Begun(sitting.Id));
+            return new Begun(sitting.Id);
         }
         catch (DbUpdateException)
         {
             // Two clicks at once: the table takes one sitting a person.
             if (await earlier.FirstOrDefaultAsync(ct) is { } first)
-                return TypedResults.Ok(first);
+                return first;
             throw;
         }
     }

@@ -9,7 +9,7 @@ internal static class SaveAnswer
 
     internal sealed record Request(string Text, long Turn);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    public static async Task<Refusal?> Handle(
         string id,
         int place,
         Request request,
@@ -20,9 +20,9 @@ internal static class SaveAnswer
     )
     {
         if (request.Text.Length > MaxSigns)
-            return Refusal.Of("sitting-long", $"一道题的作答不超过{MaxSigns}个字，请删减。").ToProblem();
+            return Refusal.Of("sitting-long", $"一道题的作答不超过{MaxSigns}个字，请删减。");
         if (place < 0 || !id.All(char.IsAsciiHexDigit))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var answer = new DraftAnswer
         {
             SittingId = id,
@@ -31,9 +31,9 @@ internal static class SaveAnswer
             Turn = request.Turn,
         };
         if (await writer.Save(answer, db.Caller.PersonId, db.Now))
-            return TypedResults.NoContent();
+            return null;
         return await candidacy.Sittings.AnyAsync(s => s.Id == id && s.Length > place, ct)
-            ? Refusal.Of("sitting-over", "已经交卷或者时间已到，这道题的改动没有保存；此前保存的作答都有效。").ToProblem()
-            : Problems.NotFound();
+            ? Refusal.Of("sitting-over", "已经交卷或者时间已到，这道题的改动没有保存；此前保存的作答都有效。")
+            : Refusal.NotFound;
     }
 }

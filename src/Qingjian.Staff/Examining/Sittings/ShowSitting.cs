@@ -15,15 +15,13 @@ internal static class ShowSitting
     /// <param name="Now">The server's clock, by which the page counts down.</param>
     internal sealed record View(ListSittings.Row Sitting, long Version, bool Own, DateTimeOffset Now, DateTimeOffset EndsAt, IReadOnlyList<Question> Questions);
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, Candidacy candidacy, CancellationToken ct)
+    public static async Task<Outcome<View>> Handle([ById<StaffDb>] Sitting sitting, StaffDb db, Candidacy candidacy, CancellationToken ct)
     {
-        if (await db.Sittings.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } sitting)
-            return Problems.NotFound();
         var (own, writing) = (db.Caller.Is(sitting.PersonId), sitting.State == SittingState.Writing);
         var withheld = writing || (await candidacy.Courses(ct)).Contains(sitting.CourseId);
         if (!own && (withheld || !Centre.IsOf(sitting.CentreDivision, db.Caller)))
-            return Problems.NotFound();
-        var drafts = writing ? await db.DraftAnswers.AsNoTracking().Where(each => each.SittingId == id).ToDictionaryAsync(each => each.Place, ct) : [];
+            return Refusal.NotFound;
+        var drafts = writing ? await db.DraftAnswers.AsNoTracking().Where(each => each.SittingId == sitting.Id).ToDictionaryAsync(each => each.Place, ct) : [];
         var questions = sitting.Questions.Select(
             (q, place) =>
                 new Question(
@@ -36,6 +34,6 @@ internal static class ShowSitting
                     withheld ? null : new(q.Solution, q.Explanation, q.Earned, q.Comment)
                 )
         );
-        return TypedResults.Ok(new View(ListSittings.Of(sitting), sitting.Version, own, db.Now, sitting.EndsAt, [.. questions]));
+        return new View(ListSittings.Of(sitting), sitting.Version, own, db.Now, sitting.EndsAt, [.. questions]);
     }
 }

@@ -16,7 +16,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
 
     internal sealed record Invited(string Id);
 
-    public static Task<Results<Ok<Invited>, ProblemHttpResult>> Handle(Request request, InviteExpert inviting, CancellationToken ct) =>
+    public static Task<Outcome<Invited>> Handle(Request request, InviteExpert inviting, CancellationToken ct) =>
         inviting.Invite(request, ct);
 
     public async Task<AdvisedMatter?> Matter(string id, CancellationToken ct)
@@ -38,20 +38,20 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
             : Refusal.Of("invitation-ended", "该事项已经办结，不能再邀请专家。");
     }
 
-    private async Task<Results<Ok<Invited>, ProblemHttpResult>> Invite(Request request, CancellationToken ct)
+    private async Task<Outcome<Invited>> Invite(Request request, CancellationToken ct)
     {
         if (await Matter(request.MatterId, ct) is not { } matter)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if ((Guard(matter) ?? FormFields.Validate(request, db.Today)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var today = db.Today;
         if (await db.Set<Expert>().AsNoTracking().FirstOrDefaultAsync(e => e.Id == request.ExpertId && e.State == ExpertState.Listed, ct) is not { } expert)
-            return Refusal.OfField("invitation-unlisted", "expertId", "请选择在库的专家。").ToProblem();
+            return Refusal.OfField("invitation-unlisted", "expertId", "请选择在库的专家。");
         var colleague = expert.PersonId is null ? null : (await officers.Colleagues(expert.Division, ct)).FirstOrDefault(c => c.PersonId == expert.PersonId);
         if ((await Barred(expert, colleague, matter, ct) ?? await Asked(expert, matter, ct)) is { } barred)
-            return barred.ToProblem();
+            return barred;
         if (!(await guideFiles.Take(request.FileIds, [], "fileIds", ct)).Try(out var material, out var why))
-            return why.ToProblem();
+            return why;
         var invitation = new ExpertInvitation
         {
             Id = NewId.Make(),
@@ -73,7 +73,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
             DueAt = BeijingTime.EndOf(request.Until),
         };
         await workflow.Commit(invitation, workflow.BeginCreate(invitation, "invite", $"邀请专家{expert.Name}", ct));
-        return TypedResults.Ok(new Invited(invitation.Id));
+        return new Invited(invitation.Id);
     }
 
     private async Task<Refusal?> Barred(Expert expert, PersonCard? colleague, AdvisedMatter matter, CancellationToken ct) =>

@@ -46,15 +46,15 @@ internal static class ReadInvitation
             i.State
         );
 
-    public static async Task<Results<Ok<OfMatter>, ProblemHttpResult>> OnMatter(string id, StaffDb db, InviteExpert inviting, CancellationToken ct)
+    public static async Task<Outcome<OfMatter>> OnMatter(string id, StaffDb db, InviteExpert inviting, CancellationToken ct)
     {
         if (await inviting.Matter(id, ct) is not { } matter)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var found = await db.Set<ExpertInvitation>().AsNoTracking().Where(each => each.MatterId == id).OrderBy(each => each.InvitedAt).ToListAsync(ct);
-        return TypedResults.Ok(new OfMatter(inviting.Guard(matter) is null, found.ConvertAll(Of)));
+        return new OfMatter(inviting.Guard(matter) is null, found.ConvertAll(Of));
     }
 
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> File(
+    public static async Task<Outcome<FileStreamHttpResult>> File(
         string id,
         string fileId,
         StaffDb db,

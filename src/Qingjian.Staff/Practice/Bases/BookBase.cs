@@ -15,7 +15,7 @@ internal static class BookBase
 
     internal sealed record Booked(string Id);
 
-    public static async Task<Results<Ok<Booked>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Booked>> Handle(
         Request request,
         StaffDb db,
         Units units,
@@ -25,9 +25,9 @@ internal static class BookBase
     {
         var today = db.Today;
         if (FormFields.Validate(request, db.Today) is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (request.People < 1)
-            return Refusal.OfField("booking-people", "people", "人数至少为1。").ToProblem();
+            return Refusal.OfField("booking-people", "people", "人数至少为1。");
         var unit = await units.Own(ct);
         // Each lost race means that somebody else has booked; the seats are counted again.
         while (true)
@@ -41,7 +41,7 @@ internal static class BookBase
             }
     }
 
-    private static async Task<Results<Ok<Booked>, ProblemHttpResult>> Book(
+    private static async Task<Outcome<Booked>> Book(
         Request request,
         string unit,
         StaffDb db,
@@ -50,19 +50,19 @@ internal static class BookBase
     )
     {
         if (await db.Set<TrainingBase>().FirstOrDefaultAsync(each => each.Id == request.BaseId, ct) is not { } site)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!site.IsBookedBy(db.Caller))
-            return Refusal.Of("booking-base", "这个基地已经停用，或者只接待其辖区内的单位，请另选基地。").ToProblem();
+            return Refusal.Of("booking-base", "这个基地已经停用，或者只接待其辖区内的单位，请另选基地。");
         var noon = BeijingTime.StartOf(request.Day) + BaseBooking.HalfDay;
         var starts = request.Part == BookedPart.Afternoon ? noon : noon - BaseBooking.HalfDay;
         var ends = request.Part == BookedPart.Morning ? noon : noon + BaseBooking.HalfDay;
         if (ends <= db.Now)
-            return Refusal.OfField("booking-past", "part", "今天上午已经过去，请另选时段。").ToProblem();
+            return Refusal.OfField("booking-past", "part", "今天上午已经过去，请另选时段。");
         var others = await BaseBooking.Holding(db, starts).Where(each => each.BaseId == site.Id && each.StartsAt < ends).ToListAsync(ct);
         if (others.Exists(each => each.Division == db.Caller.DivisionCode && each.Unit == unit))
-            return Refusal.OfField("booking-twice", "part", "本单位已经预约了这个时段；要改人数，请先取消原来的预约。").ToProblem();
+            return Refusal.OfField("booking-twice", "part", "本单位已经预约了这个时段；要改人数，请先取消原来的预约。");
         if (site.Seats - BaseBooking.Busiest(others, starts) is var free && free < request.People)
-            return Refusal.OfField("booking-full", "people", $"这个时段还剩{Math.Max(0, free)}个名额，请减少人数，或者另选时段。").ToProblem();
+            return Refusal.OfField("booking-full", "people", $"这个时段还剩{Math.Max(0, free)}个名额，请减少人数，或者另选时段。");
         var booking = new BaseBooking
         {
             Id = NewId.Make(),
@@ -80,6 +80,6 @@ internal static class BookBase
         // Written with the booking, on the version read before the count: of two at once, in whichever process, one fails.
         db.Entry(site).Property(each => each.Seats).IsModified = true;
         await workflow.Commit(booking, workflow.BeginCreate(booking, "book", $"{unit}预约{request.People}人", ct));
-        return TypedResults.Ok(new Booked(booking.Id));
+        return new Booked(booking.Id);
     }
 }

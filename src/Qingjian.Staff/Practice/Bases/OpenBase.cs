@@ -15,7 +15,7 @@ internal static class OpenBase
 
     internal sealed record Opened(string Id);
 
-    public static async Task<Results<Ok<Opened>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Opened>> Handle(
         Request request,
         StaffDb db,
         IDivisions divisions,
@@ -24,10 +24,10 @@ internal static class OpenBase
     )
     {
         if ((FormFields.Validate(request) ?? TrainingBase.Unfit(request.Seats)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var name = UserInput.Line(request.Name);
         if (await db.Set<TrainingBase>().AnyAsync(each => each.Name == name, ct))
-            return Refusal.OfField("base-known", "name", "已经有同名的基地，请打开它修改，或者换一个名称。").ToProblem();
+            return Refusal.OfField("base-known", "name", "已经有同名的基地，请打开它修改，或者换一个名称。");
         var site = new TrainingBase
         {
             Id = NewId.Make(),
@@ -40,6 +40,6 @@ internal static class OpenBase
             About = UserInput.Text(request.About),
         };
         await workflow.Commit(site, workflow.BeginCreate(site, "open", "登记基地", ct));
-        return TypedResults.Ok(new Opened(site.Id));
+        return new Opened(site.Id);
     }
 }

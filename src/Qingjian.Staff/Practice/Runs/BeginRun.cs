@@ -19,7 +19,7 @@ internal static class BeginRun
         return BaseBooking.Holding(db, now).Where(each => each.StartsAt <= now && each.Division == area);
     }
 
-    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Begun>> Handle(
         Request request,
         StaffDb db,
         Units units,
@@ -28,14 +28,14 @@ internal static class BeginRun
     )
     {
         if (await ReadScene.Find(db, request.SceneId, ct) is not { State: SceneState.Published } scene)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var booking = await Present(db).FirstOrDefaultAsync(each => each.Id == request.BookingId, ct);
         if (booking is null && !string.IsNullOrEmpty(request.BookingId))
-            return Refusal.Of("run-booking", "现在不在这个预约的时段内，请刷新后重新选择地点。").ToProblem();
+            return Refusal.Of("run-booking", "现在不在这个预约的时段内，请刷新后重新选择地点。");
         var earlier = ShowRun.Own(db).Where(each => each.SceneId == scene.Id);
         var last = await earlier.OrderByDescending(each => each.Attempt).FirstOrDefaultAsync(ct);
         if (last is { State: SceneRunState.Playing })
-            return TypedResults.Ok(new Begun(last.Id));
+            return new Begun(last.Id);
         var run = new SceneRun
         {
             Id = NewId.Make(),
@@ -58,13 +58,13 @@ internal static class BeginRun
         try
         {
             await workflow.Commit(run, workflow.BeginCreate(run, "begin", "开始实训", ct));
-            return TypedResults.Ok(new Begun(run.Id));
+            return new Begun(run.Id);
         }
         catch (DbUpdateException)
         {
             // Two clicks at once: the table takes each attempt once.
             if (await earlier.FirstOrDefaultAsync(each => each.Attempt == run.Attempt, ct) is { } first)
-                return TypedResults.Ok(new Begun(first.Id));
+                return new Begun(first.Id);
             throw;
         }
     }

@@ -65,10 +65,10 @@ internal static class ShowRun
         }
     }
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, CancellationToken ct) =>
-        await Own(db).FirstOrDefaultAsync(each => each.Id == id, ct) is { } run ? TypedResults.Ok(Of(run, db.Now)) : Problems.NotFound();
+    public static async Task<Outcome<View>> Handle(string id, StaffDb db, CancellationToken ct) =>
+        await Own(db).FirstOrDefaultAsync(each => each.Id == id, ct) is { } run ? Of(run, db.Now) : Refusal.NotFound;
 
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Picture(
+    public static async Task<Outcome<FileStreamHttpResult>> Picture(
         string id,
         string picture,
         StaffDb db,

@@ -14,7 +14,7 @@ internal static class BeginScene
 
     internal sealed record Begun(string Id);
 
-    public static async Task<Results<Ok<Begun>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Begun>> Handle(
         Request request,
         StaffDb db,
         Units units,
@@ -35,8 +35,8 @@ internal static class BeginScene
             Minutes = request.Minutes,
         };
         if ((FormFields.Validate(request) ?? Scene.Unfit(request.Minutes) ?? await pictures.Add(scene, request.FileIds, ct)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         await workflow.Commit(scene, workflow.BeginCreate(scene, "begin", "新建场景", ct));
-        return TypedResults.Ok(new Begun(scene.Id));
+        return new Begun(scene.Id);
     }
 }

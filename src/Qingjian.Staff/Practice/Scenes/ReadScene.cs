@@ -17,12 +17,12 @@ internal static class ReadScene
     /// <summary>Whether the caller can read its solutions.</summary>
     public static bool IsKept(Scene scene, StaffDb db) => ShippedScenes.Find(scene.Id) is null && Centre.IsOf(scene.Division, db.Caller);
 
-    public static async Task<Results<Ok<Drawn>, ProblemHttpResult>> Spots(string id, StaffDb db, CancellationToken ct) =>
+    public static async Task<Outcome<Drawn>> Spots(string id, StaffDb db, CancellationToken ct) =>
         await Find(db, id, ct) is { } scene && IsKept(scene, db)
-            ? TypedResults.Ok(new Drawn(scene.Version, scene.Pictures, scene.Spots))
-            : Problems.NotFound();
+            ? new Drawn(scene.Version, scene.Pictures, scene.Spots)
+            : Refusal.NotFound;
 
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Picture(
+    public static async Task<Outcome<FileStreamHttpResult>> Picture(
         string id,
         string picture,
         StaffDb db,
@@ -32,5 +32,5 @@ internal static class ReadScene
     ) =>
         await Find(db, id, ct) is { } scene && (scene.State == SceneState.Published || IsKept(scene, db))
             ? await pictures.Show(scene.Pictures, picture, http, ct)
-            : Problems.NotFound();
+            : Refusal.NotFound;
 }

@@ -25,13 +25,13 @@ internal sealed class ScenePictures(GuideFiles guideFiles, FileStore store, Mark
     }
 
     /// <param name="pictures">Of a scene or run that the caller may see; null where there is none.</param>
-    public async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Show(
+    public async Task<Outcome<FileStreamHttpResult>> Show(
         List<string>? pictures,
         string picture,
         HttpContext http,
         CancellationToken ct
     ) =>
-        pictures?.Contains(picture) != true ? Problems.NotFound()
+        pictures?.Contains(picture) != true ? Refusal.NotFound
         : ShippedScenes.Open(picture) is { } drawing ? TypedResults.File(drawing, "image/svg+xml")
         : await store.ShowNamed(picture, http, ct);
 }

@@ -54,7 +54,7 @@ internal static class ListCourses
     }
 
     /// <summary>Material is read through its course: the centre's uploads lie outside a county's area.</summary>
-    public static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Material(
+    public static async Task<Outcome<FileStreamHttpResult>> Material(
         string id,
         string file,
         StaffDb db,
@@ -64,5 +64,5 @@ internal static class ListCourses
     ) =>
         await db.Courses.AsNoTracking().FirstOrDefaultAsync(c => c.Id == id, ct) is { } course && course.Material.Any(each => each.Id == file)
             ? await files.ShowNamed(file, http, ct)
-            : Problems.NotFound();
+            : Refusal.NotFound;
 }

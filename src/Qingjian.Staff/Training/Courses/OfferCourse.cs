@@ -18,7 +18,7 @@ internal static class OfferCourse
 
     internal sealed record Offered(string Id);
 
-    public static async Task<Results<Ok<Offered>, ProblemHttpResult>> Handle(
+    public static async Task<Outcome<Offered>> Handle(
         Request request,
         StaffDb db,
         CourseForm form,
@@ -38,8 +38,8 @@ internal static class OfferCourse
             OfferedAt = db.Now,
         };
         if ((FormFields.Validate(request) ?? await form.Fill(course, request, ct)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         await workflow.Commit(course, workflow.BeginCreate(course, "offer", "开设课程", ct));
-        return TypedResults.Ok(new Offered(course.Id));
+        return new Offered(course.Id);
     }
 }

@@ -15,21 +15,13 @@ internal static class OrderTraining
 
     internal sealed record Ordered(string Id);
 
-    public static async Task<Results<Ok<Ordered>, ProblemHttpResult>> Handle(
-        Request request,
-        StaffDb db,
-        Units units,
-        Workflow<TrainingOrder> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Ordered>> Handle([Validated] Request request, StaffDb db, Units units, Workflow<TrainingOrder> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var course = await db.Courses.AsNoTracking().FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, ct);
         if (course is null || !Centre.Serves(course.Division, db.Caller))
-            return Refusal.OfField("training-course", "courseId", "请选择本级或上级正在开设的课程。").ToProblem();
+            return Refusal.OfField("training-course", "courseId", "请选择本级或上级正在开设的课程。");
         if (request.WishedBy < db.Today || request.WishedBy.Year > db.Now.Year + 2)
-            return Refusal.OfField("training-wished", "wishedBy", "请选择今天到后年年底之间的日期。").ToProblem();
+            return Refusal.OfField("training-wished", "wishedBy", "请选择今天到后年年底之间的日期。");
         var (division, unit) = (db.Caller.DivisionCode, await units.Own(ct));
         if (
             await db.TrainingOrders.AnyAsync(
@@ -37,7 +29,7 @@ internal static class OrderTraining
                 ct
             )
         )
-            return Refusal.OfField("training-ordered", "courseId", "本单位已经点过这门课，正在等待安排。要改人数，请先撤回原来的点单。").ToProblem();
+            return Refusal.OfField("training-ordered", "courseId", "本单位已经点过这门课，正在等待安排。要改人数，请先撤回原来的点单。");
         var order = new TrainingOrder
         {
             Id = NewId.Make(),
@@ -54,6 +46,6 @@ internal static class OrderTraining
             OrderedAt = db.Now,
         };
         await workflow.Commit(order, workflow.BeginCreate(order, "order", $"点单{order.People}人", ct));
-        return TypedResults.Ok(new Ordered(order.Id));
+        return new Ordered(order.Id);
     }
 }

@@ -20,27 +20,19 @@ internal static class PlanSession
 
     internal sealed record Planned(string Id);
 
-    public static async Task<Results<Ok<Planned>, ProblemHttpResult>> Handle(
-        Request request,
-        StaffDb db,
-        Trainers trainers,
-        Workflow<TrainingSession> workflow,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Planned>> Handle([Validated] Request request, StaffDb db, Trainers trainers, Workflow<TrainingSession> workflow, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var course = await db.Courses.AsNoTracking().FirstOrDefaultAsync(c => c.Id == request.CourseId && c.State == CourseState.Offered, ct);
         if (course is null || !Centre.IsOf(course.Division, db.Caller))
-            return Refusal.OfField("training-course", "courseId", "请选择本单位正在开设的课程；停开的课程须先恢复开设。").ToProblem();
+            return Refusal.OfField("training-course", "courseId", "请选择本单位正在开设的课程；停开的课程须先恢复开设。");
         if (request.EndsAt <= request.StartsAt || request.EndsAt <= db.Now)
-            return Refusal.OfField("training-time", "endsAt", "结束时间应晚于开始时间，也晚于现在。").ToProblem();
+            return Refusal.OfField("training-time", "endsAt", "结束时间应晚于开始时间，也晚于现在。");
         List<string> ids = [.. (request.OrderIds ?? []).Distinct()];
         var orders = await db.TrainingOrders.Where(o => ids.Contains(o.Id) && o.CourseId == course.Id).ToListAsync(ct);
         if (orders.Count != ids.Count)
-            return Refusal.Of("training-orders", "一个培训班只能安排同一门课程的点单，请刷新后重新勾选。").ToProblem();
+            return Refusal.Of("training-orders", "一个培训班只能安排同一门课程的点单，请刷新后重新勾选。");
         if (orders.Sum(o => o.People) is var wanted && request.Seats < wanted)
-            return Refusal.OfField("training-seats", "seats", $"所选点单共{wanted}人，请增加名额，或者少选几份点单。").ToProblem();
+            return Refusal.OfField("training-seats", "seats", $"所选点单共{wanted}人，请增加名额，或者少选几份点单。");
         var session = new TrainingSession
         {
             Id = NewId.Make(),
@@ -55,12 +47,12 @@ internal static class PlanSession
             Seats = request.Seats,
         };
         if (await trainers.Invite(session, request.TrainerId, request.Outsider, ct) is { } nobody)
-            return nobody.ToProblem();
+            return nobody;
         var work = workflow.BeginCreate(session, "plan", $"安排培训，邀请{session.TrainerName}授课", ct);
         foreach (var order in orders)
             if (await work.RunAction<TrainingOrder, ServeOrder, TrainingSession>(order, session) is { } gone)
-                return gone.ToProblem();
+                return gone;
         await workflow.Commit(session, work);
-        return TypedResults.Ok(new Planned(session.Id));
+        return new Planned(session.Id);
     }
 }

@@ -20,13 +20,11 @@ internal static class ShowRoll
         bool Own
     );
 
-    public static async Task<Results<Ok<View>, ProblemHttpResult>> Handle(string id, StaffDb db, CancellationToken ct)
+    public static async Task<Outcome<View>> Handle([ById<StaffDb>] TrainingSession session, StaffDb db, CancellationToken ct)
     {
-        if (await db.TrainingSessions.AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } session)
-            return Problems.NotFound();
         var roll = await db
             .Enrolments.AsNoTracking()
-            .Where(each => each.SessionId == id)
+            .Where(each => each.SessionId == session.Id)
             .OrderBy(each => each.Area)
             .ThenBy(each => each.Name)
             .ToListAsync(ct);
@@ -34,18 +32,16 @@ internal static class ShowRoll
             session.IsLedBy(db.Caller),
             roll.Where(each => each.Present == true).Select(each => each.Feedback).OfType<SessionFeedback>().ToList()
         );
-        return TypedResults.Ok(
-            new View(
+        return new View(
                 [
                     .. roll.Where(each => leads || each.Area.StartsWith(db.Caller.Division, StringComparison.Ordinal))
                         .Select(each => new Pupil(each.PersonId, each.Name, each.Unit, each.Present)),
                 ],
-                await db.TrainingOrders.Where(o => o.SessionId == id).OrderBy(o => o.Division).Select(ListTrainingOrders.Definition.View).ToListAsync(ct),
+                await db.TrainingOrders.Where(o => o.SessionId == session.Id).OrderBy(o => o.Division).Select(ListTrainingOrders.Definition.View).ToListAsync(ct),
                 said.Count == 0 ? null : new(said.Count, said.Average(one => one.Content), said.Average(one => one.Trainer), said.Average(one => one.Use)),
                 // In an order that does not tell who wrote them.
                 leads ? [.. said.Select(one => one.Remark).Where(remark => remark.Length > 0).Order(StringComparer.Ordinal)] : [],
                 Centre.IsOf(session.Division, db.Caller)
-            )
-        );
+            );
     }
 }

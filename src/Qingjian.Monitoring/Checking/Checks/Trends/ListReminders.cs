@@ -78,16 +78,14 @@ internal static class ListReminders
     }
 
     // The first look is the receipt.
-    private static async Task<Results<NoContent, ProblemHttpResult>> See(string id, MonitoringDb db, LiveSignals live, CancellationToken ct)
+    private static async Task<Refusal?> See([ById<MonitoringDb>] TrendReminder reminder, MonitoringDb db, LiveSignals live, CancellationToken ct)
     {
-        if (await db.Reminders.FirstOrDefaultAsync(reminder => reminder.Id == id, ct) is not { } reminder)
-            return Problems.NotFound();
         if (reminder.SeenAt is { } seen)
-            return Refusal.Of("reminder-seen", $"这条提醒已于{BeijingTime.ClockOf(seen):M月d日HH:mm}由{reminder.SeenBy}查看，不需要再次确认。").ToProblem();
+            return Refusal.Of("reminder-seen", $"这条提醒已于{BeijingTime.ClockOf(seen):M月d日HH:mm}由{reminder.SeenBy}查看，不需要再次确认。");
         (reminder.SeenAt, reminder.SeenBy) = (db.Now, db.Caller.Name);
         await db.Commit(new AuditRecord("trend.seen", "reminder", reminder.Id, $"查看苗头提醒 {reminder.EnterpriseName} {reminder.FactorName}"), ct);
         live.RaiseFor(db, "reminders", "inbox");
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static async Task<List<Row>> Views(IReadOnlyList<TrendReminder> reminders, MonitoringDb db, CancellationToken ct)

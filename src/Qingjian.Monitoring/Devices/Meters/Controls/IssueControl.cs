@@ -34,8 +34,8 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
     public static void Map(RouteGroupBuilder controls)
     {
         controls
-            .MapPost("/", async Task<Results<Ok<string>, ProblemHttpResult>> (Request request, IssueControl act, CancellationToken ct) =>
-                (await act.Enter(request, ct)).ToAnswer()
+            .MapPost("/", async Task<Outcome<string>> (Request request, IssueControl act, CancellationToken ct) =>
+                (await act.Enter(request, ct))
             )
             .Requires(Permission.CheckOrders)
             .WithSummary("下达停限产指令");
@@ -207,32 +207,31 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         return (order, audit);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Lift(string id, Lifting request, MonitoringDb db, LiveSignals live, CancellationToken ct)
+    [Signals("controls")]
+    private static async Task<Refusal?> Lift(string id, Lifting request, MonitoringDb db, CancellationToken ct)
     {
         if (await ReadControl.Visible(db).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!order.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
-            return Refusal.Of("control-foreign", "这道指令由上级下达，只能由下达机关解除。").ToProblem(StatusCodes.Status409Conflict);
+            return Refusal.Of("control-foreign", "这道指令由上级下达，只能由下达机关解除。").WithStatus(StatusCodes.Status409Conflict);
         db.ExpectVersion(order, request.Version);
         if (string.IsNullOrWhiteSpace(request.Reason))
-            return Refusal.OfField("reason-missing", "reason", "请写明解除的依据，例如预警解除通知。").ToProblem();
+            return Refusal.OfField("reason-missing", "reason", "请写明解除的依据，例如预警解除通知。");
         if (order.LiftedAt is not null || order.ToAt <= db.Now)
-            return Refusal.Of("control-over", "指令已经结束，不需要解除。").ToProblem(StatusCodes.Status409Conflict);
+            return Refusal.Of("control-over", "指令已经结束，不需要解除。").WithStatus(StatusCodes.Status409Conflict);
         await db.Commit(order.Lift(db.Now, db.Now, request.Reason.Trim()), ct);
-        live.Raise("controls");
-        return TypedResults.NoContent();
+        return null;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Receive(string id, MonitoringDb db, LiveSignals live, CancellationToken ct)
+    [Signals("controls", "inbox")]
+    private static async Task<Refusal?> Receive(string id, MonitoringDb db, CancellationToken ct)
     {
         if (await db.Set<ControlTarget>().FirstOrDefaultAsync(each => each.OrderId == id, ct) is not { } target)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (target.ReceivedAt is not null)
-            return Refusal.Of("control-received", "本企业已经签收这道指令。").ToProblem(StatusCodes.Status409Conflict);
+            return Refusal.Of("control-received", "本企业已经签收这道指令。").WithStatus(StatusCodes.Status409Conflict);
         (target.ReceivedAt, target.ReceivedBy) = (db.Now, db.Caller.Name);
         await db.Commit(new AuditRecord("control.receive", "control", id, $"{target.EnterpriseName}签收停限产指令"), ct);
-        live.Raise("controls");
-        live.Raise("inbox");
-        return TypedResults.NoContent();
+        return null;
     }
 }

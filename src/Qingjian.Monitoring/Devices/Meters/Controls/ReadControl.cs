@@ -64,10 +64,10 @@ internal static class ReadControl
         controls.MapGet("/{id}/curve", OfCurve).Requires(Permission.ReadOrders).WithSummary("停限产指令期间的用电曲线");
     }
 
-    private static async Task<Results<Ok<File>, ProblemHttpResult>> Read(string id, MonitoringDb db, CancellationToken ct)
+    private static async Task<Outcome<File>> Read(string id, MonitoringDb db, CancellationToken ct)
     {
         if (await Visible(db).AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var (targets, days) = await Targets(id, db, ct);
         var plants = targets.ConvertAll(target => target.EnterpriseId);
         var metered = (
@@ -78,8 +78,7 @@ internal static class ReadControl
                 .Distinct()
                 .ToListAsync(ct)
         ).ToHashSet();
-        return TypedResults.Ok(
-            new File(
+        return new File(
                 ListControls.View(order, targets, db),
                 order.Areas,
                 order.LiftedWhy,
@@ -98,11 +97,10 @@ internal static class ReadControl
                         [.. days[target.Id].OrderBy(day => day.Day).Select(View)]
                     )),
                 ]
-            )
-        );
+            );
     }
 
-    private static async Task<Results<FileStreamHttpResult, ProblemHttpResult>> Export(
+    private static async Task<Outcome<FileStreamHttpResult>> Export(
         string id,
         [AsParameters] SheetRequest sheet,
         MonitoringDb db,
@@ -110,7 +108,7 @@ internal static class ReadControl
     )
     {
         if (await Visible(db).AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } order)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var (targets, days) = await Targets(id, db, ct);
         var lines = targets.SelectMany(target => days[target.Id].OrderBy(day => day.Day).Select(day => new Line(target.EnterpriseName, View(day)))).ToList();
         return await sheet.Answer(
@@ -126,7 +124,7 @@ internal static class ReadControl
     /// <param name="id">The order.</param>
     /// <param name="enterpriseId">One of its enterprises.</param>
     /// <param name="day">Beijing day; without it from the day before the order to its end, at most four days.</param>
-    private static async Task<Results<Ok<Curve>, ProblemHttpResult>> OfCurve(
+    private static async Task<Outcome<Curve>> OfCurve(
         string id,
         string enterpriseId,
         MonitoringDb db,
@@ -140,11 +138,11 @@ internal static class ReadControl
             await db.Set<ControlTarget>().AsNoTracking().FirstOrDefaultAsync(each => each.OrderId == id && each.EnterpriseId == enterpriseId, ct)
             is not { } target
         )
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var order = await db.Set<ControlOrder>().AsNoTracking().SingleAsync(each => each.Id == id, ct);
         var first = BeijingTime.DayOf(order.FromAt);
         if (book.ElectricityOn(first) is not { } rule)
-            return Refusal.Of("no-rule-on-day", $"{first:yyyy-MM-dd}没有施行中的用电监控设置，请另选日期。").ToProblem();
+            return Refusal.Of("no-rule-on-day", $"{first:yyyy-MM-dd}没有施行中的用电监控设置，请另选日期。");
         var from = BeijingTime.StartOf(day ?? first.AddDays(-1));
         var until = day is null ? from.AddDays(4) : from.AddDays(1);
         if (until > db.Now)
@@ -170,8 +168,7 @@ internal static class ReadControl
             }
         }
         var share = order.Measure == ControlMeasure.Stop ? rule.StopShare : order.LimitShare + rule.LimitTolerance;
-        return TypedResults.Ok(
-            new Curve(
+        return new Curve(
                 from,
                 until.ToOffset(BeijingTime.Offset),
                 order.FromAt.ToOffset(BeijingTime.Offset),
@@ -179,8 +176,7 @@ internal static class ReadControl
                 target.BaselineKwh / 24,
                 target.BaselineKwh / 24 * share,
                 points
-            )
-        );
+            );
     }
 
     private static async Task<(List<ControlTarget> Targets, ILookup<string, ControlDay> Days)> Targets(string order, MonitoringDb db, CancellationToken ct) =>

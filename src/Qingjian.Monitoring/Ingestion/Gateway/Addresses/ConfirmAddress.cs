@@ -16,24 +16,16 @@ internal static class ConfirmAddress
         links.MapPost("/{id}/addresses/withdraw", Withdraw).Requires(Permission.ManageMonitors).WithSummary("撤回对来源地址的确认");
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Confirm(
-        string id,
-        Request request,
-        VisibleStations stations,
-        GatewayDb db,
-        LoadAddresses known,
-        CallerContext caller,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("links")]
+    private static async Task<Refusal?> Confirm(string id, Request request, VisibleStations stations, GatewayDb db, LoadAddresses known, CallerContext caller, CancellationToken ct)
     {
         if (stations.Find(id) is not { } station)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (Read(request, out var address) is { } why)
-            return why.ToProblem();
+            return why;
         var text = address.ToString();
         if (await db.ConfirmedAddresses.AnyAsync(row => row.MonitorId == id && row.Address == text, ct))
-            return TypedResults.NoContent();
+            return null;
         db.ConfirmedAddresses.Add(
             new ConfirmedAddress
             {
@@ -50,32 +42,23 @@ internal static class ConfirmAddress
         );
         await db.Commit(new AuditRecord("monitor.address.confirm", "monitor", id, $"核实 {station.Mn} 的来源地址 {text}") { Reason = request.Note.Trim() }, ct);
         await known.Changed(ct);
-        live.Raise("links");
-        return TypedResults.NoContent();
+        return null;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Withdraw(
-        string id,
-        Request request,
-        VisibleStations stations,
-        GatewayDb db,
-        LoadAddresses known,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("links")]
+    private static async Task<Refusal?> Withdraw(string id, Request request, VisibleStations stations, GatewayDb db, LoadAddresses known, CancellationToken ct)
     {
         if (stations.Find(id) is not { } station)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (Read(request, out var address) is { } why)
-            return why.ToProblem();
+            return why;
         var text = address.ToString();
         if (await db.ConfirmedAddresses.SingleOrDefaultAsync(row => row.MonitorId == id && row.Address == text, ct) is not { } row)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.ConfirmedAddresses.Remove(row);
         await db.Commit(new AuditRecord("monitor.address.withdraw", "monitor", id, $"撤销 {station.Mn} 的来源地址 {text}") { Reason = request.Note.Trim() }, ct);
         await known.Changed(ct);
-        live.Raise("links");
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Refusal? Read(Request request, out IPAddress address)

@@ -63,10 +63,10 @@ internal static class ListConversations
         conversations.MapGet("/{id}", Open).Requires(Permission.ReadReadings).WithSummary("一次指令及其应答");
     }
 
-    private static async Task<Results<Ok<ConversationView>, ProblemHttpResult>> Open(string id, GatewayDb db, Conversations running, CancellationToken ct) =>
+    private static async Task<Outcome<ConversationView>> Open(string id, GatewayDb db, Conversations running, CancellationToken ct) =>
         await db.Conversations.AsNoTracking().FirstOrDefaultAsync(row => row.Id == id, ct) is { } row
-            ? TypedResults.Ok(View(row, running))
-            : Problems.NotFound();
+            ? View(row, running)
+            : Refusal.NotFound;
 
     private static IQueryable<Conversation> Rows(Filter filter, GatewayDb db) => db.Conversations.AsNoTracking().WhereEquals(row => row.MonitorId, filter.Monitor);
 

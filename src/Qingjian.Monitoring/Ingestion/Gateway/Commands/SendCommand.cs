@@ -17,8 +17,8 @@ internal static class SendCommand
 
     public static void Map(IEndpointRouteBuilder app)
     {
-        app.MapGet("/api/commands", List).Requires(Permission.SendCommands).WithTags("commands").WithSummary("可向数采仪下发的指令");
-        app.MapPost("/api/links/{id}/commands", Send).Requires(Permission.SendCommands).WithTags("commands").WithSummary("向数采仪下发指令");
+        app.MapGroup("/api").MapGet("/commands", List).Requires(Permission.SendCommands).WithTags("commands").WithSummary("可向数采仪下发的指令");
+        app.MapGroup("/api").MapPost("/links/{id}/commands", Send).Requires(Permission.SendCommands).WithTags("commands").WithSummary("向数采仪下发指令");
     }
 
     private static Ok<IReadOnlyList<CommandForm>> List() =>
@@ -63,7 +63,7 @@ internal static class SendCommand
             _ => "现场端信息",
         };
 
-    private static async Task<Results<Ok<string>, ProblemHttpResult>> Send(
+    private static async Task<Outcome<string>> Send(
         string id,
         Request request,
         VisibleStations stations,
@@ -73,10 +73,10 @@ internal static class SendCommand
     )
     {
         if (stations.Find(id) is not { } station)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         // A null is a field left blank: the command may go to another program, which expects none.
         var fields = request.Fields.ToDictionary(field => field.Key, field => field.Value ?? "");
         var outcome = await commands.Send(station.Mn, request.Command, fields, caller.Current, ct);
-        return outcome.ToAnswer();
+        return outcome;
     }
 }

@@ -14,12 +14,12 @@ internal static class AfterRegistering
     internal sealed record HeldFor(string Reason, string Text, string Cure, int Packets);
 
     public static void Map(IEndpointRouteBuilder app) =>
-        app.MapPost("/api/quarantine/registered/{monitor}", Handle)
+        app.MapGroup("/api").MapPost("/quarantine/registered/{monitor}", Handle)
             .Requires(Permission.ManageMonitors)
             .WithTags("quarantine")
             .WithSummary("登记数采仪后处理它此前被隔离的报文");
 
-    private static async Task<Results<Ok<CameIn>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<CameIn>> Handle(
         string monitor,
         ReplayQuarantined replay,
         IRawStore raw,
@@ -35,7 +35,7 @@ internal static class AfterRegistering
         if (visible.Find(monitor) is null)
             await stations.Refresh(ct);
         if (visible.Find(monitor) is not { } station)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var result = await replay.RunFor(station.Mn, ct);
         if (result.Released > 0)
         {
@@ -45,13 +45,11 @@ internal static class AfterRegistering
         // The fact of the registration may have let some in before us.
         var released = raw.CountQuarantine(new QuarantineQuery { Mn = station.Mn, State = QuarantineState.Released });
         var dropped = (await KeepDropped.Read(links.Strangers, db, ct)).Where(one => one.Mn == station.Mn).Sum(one => one.Packets);
-        return TypedResults.Ok(
-            new CameIn(
+        return new CameIn(
                 released,
                 [.. result.StillHeld.Select(held => new HeldFor(held.Key, RefusalReasons.WordOf(held.Key), RefusalReasons.CureOf(held.Key), held.Value))],
                 dropped
-            )
-        );
+            );
     }
 
     internal static string TextOf(string mn, ReplayResult result) =>

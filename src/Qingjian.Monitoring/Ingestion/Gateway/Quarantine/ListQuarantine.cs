@@ -143,18 +143,16 @@ internal static class ListQuarantine
         );
     }
 
-    private static Results<Ok<HeldFile>, ProblemHttpResult> Open(string id, IRawStore raw, IStations stations, VisibleStations visible, ProtocolRules rules)
+    private static Outcome<HeldFile> Open(string id, IRawStore raw, IStations stations, VisibleStations visible, ProtocolRules rules)
     {
         if (
             !long.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
             || raw.FindQuarantined(number) is not { } entry
             || !MaySee(entry, stations, visible)
         )
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var reports = Inspection.All(entry.Bytes, ListPackets.SettingsFor(rules, stations.Find(entry.Mn)));
-        return TypedResults.Ok(
-            new HeldFile(Row(entry, stations), ListPackets.Masked(reports), entry.Reason == "suffix-unknown" ? SuffixOf(entry.Bytes, reports) : null)
-        );
+        return new HeldFile(Row(entry, stations), ListPackets.Masked(reports), entry.Reason == "suffix-unknown" ? SuffixOf(entry.Bytes, reports) : null);
     }
 
     // The refusal points behind the first hyphen of the name.

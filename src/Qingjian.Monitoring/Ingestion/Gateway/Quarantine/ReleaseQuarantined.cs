@@ -28,7 +28,7 @@ internal static class ReleaseQuarantined
         quarantine.MapGet("/suffixes", Suffixes).Requires(Permission.ManageMonitors).WithSummary("已认可的厂商自定义后缀");
     }
 
-    private static async Task<Results<Ok<ReplayResult>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<ReplayResult>> Handle(
         Release request,
         IRawStore raw,
         ReplayQuarantined replay,
@@ -41,7 +41,7 @@ internal static class ReleaseQuarantined
     {
         var held = Find(request.Ids, request.PlainOf, raw, stations, visible);
         if (held.Count == 0)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var result = await replay.Run(held, request.AllowTime, ct, request.AllowPlain);
         await db.Commit(
             new AuditRecord(
@@ -60,22 +60,15 @@ internal static class ReleaseQuarantined
         );
         live.Raise("quarantine");
         live.Raise("inbox");
-        return TypedResults.Ok(result);
+        return result;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> SetAside(
-        Dismiss request,
-        IRawStore raw,
-        IStations stations,
-        VisibleStations visible,
-        GatewayDb db,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("quarantine", "inbox")]
+    private static async Task<Refusal?> SetAside(Dismiss request, IRawStore raw, IStations stations, VisibleStations visible, GatewayDb db, CancellationToken ct)
     {
         var held = Find(request.Ids, request.PlainOf, raw, stations, visible);
         if (held.Count == 0)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         raw.SetQuarantineState([.. held.Select(entry => entry.Id)], QuarantineState.Dismissed);
         await db.Commit(
             new AuditRecord(
@@ -89,12 +82,10 @@ internal static class ReleaseQuarantined
             },
             ct
         );
-        live.Raise("quarantine");
-        live.Raise("inbox");
-        return TypedResults.NoContent();
+        return null;
     }
 
-    private static async Task<Results<Ok<ReplayResult>, ProblemHttpResult>> Know(
+    private static async Task<Outcome<ReplayResult>> Know(
         KnowSuffix request,
         GatewayDb db,
         ProtocolRules rules,
@@ -107,9 +98,9 @@ internal static class ReleaseQuarantined
     {
         var suffix = request.Suffix.Trim();
         if (!Terms.MayBeSuffix(suffix))
-            return Refusal.OfField("suffix-shape", "suffix", "后缀应为 1 至 16 个字母、数字、连字符或下划线，与报文中第一个“-”之后的写法一致").ToProblem();
+            return Refusal.OfField("suffix-shape", "suffix", "后缀应为 1 至 16 个字母、数字、连字符或下划线，与报文中第一个“-”之后的写法一致");
         if (rules.Terms.Suffix(suffix) is not null)
-            return Refusal.OfField("suffix-known", "suffix", "该后缀已在名录中，直接重放即可").ToProblem();
+            return Refusal.OfField("suffix-known", "suffix", "该后缀已在名录中，直接重放即可");
         db.MakersSuffixes.Add(
             new MakersSuffix
             {
@@ -123,7 +114,7 @@ internal static class ReleaseQuarantined
         await suffixes.Changed(ct);
         var result = await replay.Run(replay.Held(null, Findings.Of(Finding.SuffixUnknown).Code), allowTime: false, ct);
         live.Raise("quarantine");
-        return TypedResults.Ok(result);
+        return result;
     }
 
     private static async Task<Ok<List<MakersSuffix>>> Suffixes(GatewayDb db, CancellationToken ct) =>

@@ -54,7 +54,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
     }
 
     // The law takes the draft once it is written, and before the next one is looked at by any program.
-    private static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    private static async Task<Refusal?> Handle(
         string id,
         ReasonRequest request,
         Workflow<RuleDraft> workflow,
@@ -68,6 +68,6 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
         if (!(await workflow.RunForUser<EnactDraft, ReasonRequest>(id, request, ct)).Try(out _, out var problem))
             return problem;
         await enacted.Changed(CancellationToken.None);
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -19,7 +19,7 @@ internal static class ProposeDraft
 
     public static void Map(RouteGroupBuilder drafts) => drafts.MapPost("/", Handle).Requires(Permission.ConfirmRules).WithSummary("起草规则");
 
-    private static async Task<Results<Ok<Proposed>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Proposed>> Handle(
         Request request,
         MonitoringDb db,
         ILawInForce law,
@@ -29,15 +29,15 @@ internal static class ProposeDraft
     )
     {
         if (await area.NotCovered(ct) is { } beyond)
-            return beyond.ToProblem(StatusCodes.Status403Forbidden);
+            return beyond.WithStatus(StatusCodes.Status403Forbidden);
         if (string.IsNullOrWhiteSpace(request.Reason))
-            return Refusal.OfField("reason-missing", "reason", "请写明为什么要改，例如：执行某地方标准的新限值。").ToProblem();
+            return Refusal.OfField("reason-missing", "reason", "请写明为什么要改，例如：执行某地方标准的新限值。");
         if (!Read(request.Text ?? "", db.Today, law).Try(out var rule, out var why))
-            return why.ToProblem();
+            return why;
         var sha256 = RuleDraft.DigestOf(request.Text!);
         if (await db.Set<RuleDraft>().AnyAsync(each => each.Sha256 == sha256 && each.State == DraftState.Draft, ct))
-            return Refusal.OfField("draft-known", "text", "同样内容的草案已经在列表中，不需要再次起草。").ToProblem(StatusCodes.Status409Conflict);
-        return TypedResults.Ok(await Keep(rule, request.Text!, request.Reason.Trim(), db, workflow, ct));
+            return Refusal.OfField("draft-known", "text", "同样内容的草案已经在列表中，不需要再次起草。").WithStatus(StatusCodes.Status409Conflict);
+        return await Keep(rule, request.Text!, request.Reason.Trim(), db, workflow, ct);
     }
 
     /// <summary>Begins the draft of a file that <see cref="Read"/> has passed.</summary>

@@ -1,5 +1,4 @@
 using Qingjian.Platform.Core.Events;
-using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Core.Workflows;
 using Qingjian.Platform.Documents.OfficialSeals.Seals;
@@ -45,14 +44,14 @@ internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow
             await db.DoneBy(message.By, () => Begin(paper, message.By, message.InPerson, automatic: true, ct));
     }
 
-    public async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, CancellationToken ct)
+    public async Task<Outcome<Asked>> Handle(Request request, CancellationToken ct)
     {
         if (await db.PaperOf(request.PaperId, ct) is not { } paper)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!PaperReaders.WorksOn(paper, db.Caller))
-            return OnlyReads.ToProblem();
+            return OnlyReads;
         var made = await Begin(paper, new(db.Caller.PersonId, db.Caller.Name, db.Caller.PostTitle), inPerson: false, automatic: false, ct);
-        return made.Try(out var asked, out var why) ? TypedResults.Ok(asked) : why.ToProblem();
+        return made.Try(out var asked, out var why) ? asked : why;
     }
 
     private async Task<Outcome<Asked>> Begin(Paper paper, OriginalActor by, bool inPerson, bool automatic, CancellationToken ct)

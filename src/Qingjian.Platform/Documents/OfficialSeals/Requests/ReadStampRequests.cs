@@ -1,5 +1,4 @@
 using Qingjian.Platform.Core.Access;
-using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Lists;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Documents.OfficialSeals.Seals;
@@ -102,13 +101,13 @@ internal static class ReadStampRequests
         return TypedResults.Ok(found);
     }
 
-    public static async Task<Results<Ok<List<NamedOfficial>>, ProblemHttpResult>> Readers(
+    public static async Task<Outcome<List<NamedOfficial>>> Readers(
         string id,
         PlatformDb db,
         PaperReaders readers,
         CancellationToken ct
     ) =>
         await db.PaperOf(id, ct) is { } paper && PaperReaders.WorksOn(paper, db.Caller)
-            ? TypedResults.Ok(await readers.Of(paper, _ => true, ct))
-            : Problems.NotFound();
+            ? await readers.Of(paper, _ => true, ct)
+            : Refusal.NotFound;
 }

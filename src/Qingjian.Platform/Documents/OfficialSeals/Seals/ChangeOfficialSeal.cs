@@ -1,3 +1,4 @@
+using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Workflows;
 using Qingjian.Platform.Documents.OfficialSeals.Requests;
 

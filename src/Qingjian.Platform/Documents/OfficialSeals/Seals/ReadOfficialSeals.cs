@@ -1,5 +1,4 @@
 using Qingjian.Platform.Core.Access;
-using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Lists;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Documents.Papers.Issuing;
@@ -49,7 +48,7 @@ internal static class ReadOfficialSeals
         ["enabledAt"] = new("启用时间") { EmptyText = "未启用" },
     };
 
-    public static async Task<Results<Ok<Condition>, ProblemHttpResult>> ConditionOf(
+    public static async Task<Outcome<Condition>> ConditionOf(
         string id,
         PlatformDb db,
         Stamper stamper,
@@ -58,21 +57,19 @@ internal static class ReadOfficialSeals
     )
     {
         if (await Find(db, id, ct) is not { } seal)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var keys = await stamper.KeysOf(seal, ct);
         var picture = OfficialSealStateMachine.NotInCharge(seal, db.Caller) is null ? seal.Picture : null;
         var texts = (await warnings.Of(seal, ct)).ConvertAll(each => each.Text);
-        return TypedResults.Ok(
-            new Condition(keys?.Ofd.Name, keys?.Ofd.Certificate, texts, picture, keys?.Pdf.Name, keys?.Pdf.Certificate, seal.Issued()?.View)
-        );
+        return new Condition(keys?.Ofd.Name, keys?.Ofd.Certificate, texts, picture, keys?.Pdf.Name, keys?.Pdf.Certificate, seal.Issued()?.View);
     }
 
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Sample(string id, PlatformDb db, CancellationToken ct, bool ofd = false) =>
+    public static async Task<Outcome<FileContentHttpResult>> Sample(string id, PlatformDb db, CancellationToken ct, bool ofd = false) =>
         await Find(db, id, ct) is { TriedAt: not null } seal
         && OfficialSealStateMachine.NotInCharge(seal, db.Caller) is null
         && await db.Set<StampedFiles>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } files
             ? files.Download("电子印章样张", ofd)
-            : Problems.NotFound();
+            : Refusal.NotFound;
 
     private static Task<OfficialSeal?> Find(PlatformDb db, string id, CancellationToken ct) =>
         db.Set<OfficialSeal>().AsNoTracking().SingleOrDefaultAsync(seal => seal.Id == id, ct);

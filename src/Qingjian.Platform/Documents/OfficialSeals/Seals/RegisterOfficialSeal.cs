@@ -1,5 +1,4 @@
 using Qingjian.Platform.Core.Access;
-using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Core.Workflows;
 
@@ -34,10 +33,10 @@ internal sealed class RegisterOfficialSeal(PlatformDb db, IOfficials officials, 
         return choices;
     }
 
-    public async Task<Results<Ok<Registered>, ProblemHttpResult>> Handle(Request request, Workflow<OfficialSeal> workflow, CancellationToken ct)
+    public async Task<Outcome<Registered>> Handle(Request request, Workflow<OfficialSeal> workflow, CancellationToken ct)
     {
         if ((await Choices(ct)).Find(each => each.Id == request.AgencyId) is not { } agency)
-            return Refusal.OfField("no-agency", "agencyId", "请选择本机关。上级机关的印章由上级机关的负责人登记。").ToProblem();
+            return Refusal.OfField("no-agency", "agencyId", "请选择本机关。上级机关的印章由上级机关的负责人登记。");
         var seal = new OfficialSeal
         {
             Id = NewId.Make(),
@@ -46,16 +45,16 @@ internal sealed class RegisterOfficialSeal(PlatformDb db, IOfficials officials, 
             MadeAt = db.Now,
         };
         if (await form.Fill(seal, request.Seal, ct) is { } why)
-            return why.ToProblem();
+            return why;
         await db.OneAtATime(seal.Division, ct);
         if (
             await workflow.All.AnyAsync(each => each.AgencyName == agency.Name && each.Division == agency.Division && each.State != OfficialSealState.Retired, ct)
         )
         {
             await db.DiscardChanges();
-            return Refusal.OfField("seal-exists", "agencyId", $"{agency.Name}已有一枚电子印章。请修改那一枚，或者注销后再登记。").ToProblem();
+            return Refusal.OfField("seal-exists", "agencyId", $"{agency.Name}已有一枚电子印章。请修改那一枚，或者注销后再登记。");
         }
         await workflow.Commit(seal, workflow.BeginCreate(seal, "register", $"登记：{OfficialSealForm.People(seal)}", ct).AddEvidenceDetail(OfficialSealForm.Detail(seal)));
-        return TypedResults.Ok(new Registered(seal.Id));
+        return new Registered(seal.Id);
     }
 }

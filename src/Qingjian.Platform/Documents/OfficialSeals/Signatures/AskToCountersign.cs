@@ -34,14 +34,14 @@ internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature>
             await Begin(paper, message, new(paper.IssuedBy, paper.IssuedByName), ct);
     }
 
-    public async Task<Results<Ok<Asked>, ProblemHttpResult>> Handle(Request request, CancellationToken ct)
+    public async Task<Outcome<Asked>> Handle(Request request, CancellationToken ct)
     {
         if (await db.PaperOf(request.PaperId, ct) is not { } paper)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if ((PaperReaders.WorksOn(paper, db.Caller) ? FormFields.Validate(request) : AskForStamp.OnlyReads) is { } unfit)
-            return unfit.ToProblem();
+            return unfit;
         var made = await Begin(paper, new(paper.Id, UserInput.Line(request.Capacity), request.PersonId, Own: false), new(db.Caller.PersonId, db.Caller.Name), ct);
-        return made.Try(out var asked, out var why) ? TypedResults.Ok(asked) : why.ToProblem();
+        return made.Try(out var asked, out var why) ? asked : why;
     }
 
     private async Task<Outcome<Asked>> Begin(Paper paper, SignatureDue due, NamedOfficial by, CancellationToken ct)

@@ -1,5 +1,4 @@
 using ImageMagick;
-using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Documents.Papers.Issuing;
 using Qingjian.Platform.Files;
@@ -23,26 +22,26 @@ internal static class OwnSignature
         return TypedResults.Ok(new Kept(own?.Picture, own?.SavedAt));
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Save(Request request, PlatformDb db, FileStore files, CancellationToken ct)
+    public static async Task<Refusal?> Save(Request request, PlatformDb db, FileStore files, CancellationToken ct)
     {
         if (await files.Find([request.FileId], ct) is not [{ Type: "image/png" or "image/jpeg" } file] || !db.Caller.Is(file.By))
-            return Refusal.OfField("no-file", "fileId", "请由本人书写签名，或者上传 PNG、JPG 格式的签名图片。").ToProblem();
+            return Refusal.OfField("no-file", "fileId", "请由本人书写签名，或者上传 PNG、JPG 格式的签名图片。");
         await using var content = files.Open(file);
         if (!Strokes(content, file.Type).Try(out var picture, out var why))
-            return why.ToProblem();
+            return why;
         var own = await Find(db, ct) ?? db.Add(new HandSignature { Id = db.Caller.PersonId }).Entity;
         (own.Picture, own.SavedAt) = (picture, db.Now);
         await db.Commit(new AuditRecord("signature.save", "person", own.Id, "保存本人的手写签名"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Remove(PlatformDb db, CancellationToken ct)
+    public static async Task<Refusal?> Remove(PlatformDb db, CancellationToken ct)
     {
         if (await Find(db, ct) is not { } own)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.Remove(own);
         await db.Commit(new AuditRecord("signature.remove", "person", own.Id, "删除本人的手写签名"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Task<HandSignature?> Find(PlatformDb db, CancellationToken ct)

@@ -1,5 +1,4 @@
 using Qingjian.Platform.Core.Access;
-using Qingjian.Platform.Core.Http;
 using Qingjian.Platform.Core.Lists;
 using Qingjian.Platform.Core.Storage;
 using Qingjian.Platform.Documents.OfficialSeals.Requests;
@@ -42,12 +41,12 @@ internal static class ReadCountersignatures
         ["answeredAt"] = new("办理时间") { EmptyText = "未办理" },
     };
 
-    public static async Task<Results<Ok<OfPaper>, ProblemHttpResult>> Sheet(string id, PlatformDb db, IArchivedPapers archive, CancellationToken ct)
+    public static async Task<Outcome<OfPaper>> Sheet(string id, PlatformDb db, IArchivedPapers archive, CancellationToken ct)
     {
         if (await db.PaperOf(id, ct) is not { } paper)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var sheet = (await db.SignaturePagesOf([paper], ct)).TryGetValue(id, out var signed) ? ReadPaper.PaperSheet.Of(signed.Page) : null;
         var mayAsk = !paper.ForParty && PaperReaders.WorksOn(paper, db.Caller) && await AskToCountersign.TooLate(db, archive, paper, ct) is null;
-        return TypedResults.Ok(new OfPaper(sheet, mayAsk));
+        return new OfPaper(sheet, mayAsk);
     }
 }

@@ -29,7 +29,7 @@ internal static class CheckPaper
 
     public static void Map(RouteGroupBuilder papers) => papers.MapGet("/check", Handle).Open().WithSummary("核验文书的真伪");
 
-    private static async Task<Results<Ok<Checked>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<Checked>> Handle(
         string digest,
         PlatformDb db,
         IEnumerable<IIssued> kinds,
@@ -39,15 +39,15 @@ internal static class CheckPaper
     {
         var asked = digest.Trim().ToLowerInvariant();
         if (asked.Length is < PublicSite.DigitsShown or > 64 || !asked.All(char.IsAsciiHexDigit))
-            return Refusal.OfField("digest", "digest", "摘要应为文书核验码中的 32 位（或者完整的 64 位）十六进制数（0-9、a-f）。").ToProblem();
+            return Refusal.OfField("digest", "digest", "摘要应为文书核验码中的 32 位（或者完整的 64 位）十六进制数（0-9、a-f）。");
         var named = UserInput.Optional(number);
         // The question comes from nobody's post: papers of every area are asked, and only the one whose digest is known answers.
         foreach (var kind in kinds)
             if (await kind.Find(asked, named, ct) is { } issued)
-                return TypedResults.Ok(await Of(db, issued, ct));
+                return await Of(db, issued, ct);
         return Refusal
             .Of("paper-unknown", "没有与此文号和摘要相符的文书。请核对是否扫全了核验码；若文书来自他处，它可能被改动过，或者不是本系统制作的。")
-            .ToProblem(StatusCodes.Status404NotFound);
+            .WithStatus(StatusCodes.Status404NotFound);
     }
 
     public static async Task<Checked> Of(PlatformDb db, Issued issued, CancellationToken ct)

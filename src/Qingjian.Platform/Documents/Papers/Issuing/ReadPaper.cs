@@ -92,21 +92,21 @@ public static class ReadPaper
         papers.MapGet("/{id}/ofd", Ofd).Requires(Reads).WithSummary("下载盖章的文书（OFD）");
     }
 
-    private static async Task<Results<Ok<PaperText>, ProblemHttpResult>> Text(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
-        await Find(db, id, ct) is { } paper ? TypedResults.Ok(await View(db, site, paper, false, ct)) : Problems.NotFound();
+    private static async Task<Outcome<PaperText>> Text(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
+        await Find(db, id, ct) is { } paper ? await View(db, site, paper, false, ct) : Refusal.NotFound;
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Docx(string id, PlatformDb db, CancellationToken ct) =>
-        await Find(db, id, ct) is { } paper ? await Bytes(db, paper, ct) : Problems.NotFound();
+    private static async Task<Outcome<FileContentHttpResult>> Docx(string id, PlatformDb db, CancellationToken ct) =>
+        await Find(db, id, ct) is { } paper ? await Bytes(db, paper, ct) : Refusal.NotFound;
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Pdf(
+    private static async Task<Outcome<FileContentHttpResult>> Pdf(
         string id,
         PlatformDb db,
         PdfConverter converter,
         CancellationToken ct
-    ) => await Find(db, id, ct) is { } paper ? await Converted(db, paper, converter, ct) : Problems.NotFound();
+    ) => await Find(db, id, ct) is { } paper ? await Converted(db, paper, converter, ct) : Refusal.NotFound;
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Ofd(string id, PlatformDb db, CancellationToken ct) =>
-        await Find(db, id, ct) is { } paper ? await StampedOfd(db, paper, ct) : Problems.NotFound();
+    private static async Task<Outcome<FileContentHttpResult>> Ofd(string id, PlatformDb db, CancellationToken ct) =>
+        await Find(db, id, ct) is { } paper ? await StampedOfd(db, paper, ct) : Refusal.NotFound;
 
     private static Task<Paper?> Find(PlatformDb db, string id, CancellationToken ct) =>
         db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(p => p.Id == id, ct);
@@ -119,26 +119,26 @@ public static class ReadPaper
     }
 
     /// <summary>The OFD as it was stamped, or why there is none.</summary>
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> StampedOfd(ModuleDb db, Paper paper, CancellationToken ct) =>
+    public static async Task<Outcome<FileContentHttpResult>> StampedOfd(ModuleDb db, Paper paper, CancellationToken ct) =>
         await Stamped(db, paper, ofd: true, ct)
-        ?? Refusal.Of("paper-unstamped", "这份文书没有加盖电子印章，没有 OFD 文件。").ToProblem(StatusCodes.Status404NotFound);
+        ?? Refusal.Of("paper-unstamped", "这份文书没有加盖电子印章，没有 OFD 文件。").WithStatus(StatusCodes.Status404NotFound);
 
     /// <summary>What an addressee gets who has one link to it: the stamped PDF, or else the DOCX.</summary>
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> AsSent(ModuleDb db, Paper paper, CancellationToken ct) =>
+    public static async Task<Outcome<FileContentHttpResult>> AsSent(ModuleDb db, Paper paper, CancellationToken ct) =>
         await Stamped(db, paper, ofd: false, ct) ?? await Bytes(db, paper, ct);
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>?> Stamped(ModuleDb db, Paper paper, bool ofd, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>?> Stamped(ModuleDb db, Paper paper, bool ofd, CancellationToken ct)
     {
         if (!(await db.Stamped([paper.Id], ct)).TryGetValue(paper.Id, out var stamped))
             return null;
         var file = (await db.FilesOf(stamped, ct)).Download($"{Name(paper)}（{(paper.CancelledReason is null ? "已盖章" : "已作废")}）", ofd);
         if (Convert.ToHexStringLower(SHA256.HashData(file.FileContents.Span)) != (ofd ? stamped.OfdSha256 : stamped.PdfSha256))
-            return Refusal.Of("paper-damaged", "保存的文件与盖章时的摘要不符，不能下载。请系统管理员核验并从备份恢复。").ToProblem();
+            return Refusal.Of("paper-damaged", "保存的文件与盖章时的摘要不符，不能下载。请系统管理员核验并从备份恢复。");
         return file;
     }
 
     /// <summary>The PDF as it was stamped, or else one without a seal, or why there is none.</summary>
-    public static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Converted(
+    public static async Task<Outcome<FileContentHttpResult>> Converted(
         ModuleDb db,
         Paper paper,
         PdfConverter converter,
@@ -150,7 +150,7 @@ public static class ReadPaper
         var file = await db.Set<PaperFile>().AsNoTracking().SingleAsync(f => f.PaperId == paper.Id, ct);
         return (await converter.Convert(file.Docx, paper.DocxSha256, ct)).Try(out var pdf, out var why)
             ? TypedResults.File(pdf, "application/pdf", $"{Name(paper)}.pdf")
-            : why.ToProblem(StatusCodes.Status503ServiceUnavailable);
+            : why.WithStatus(StatusCodes.Status503ServiceUnavailable);
     }
 
     private static string Name(Paper paper) => paper.Number is { } number ? $"{paper.Title} {number}" : paper.Title;

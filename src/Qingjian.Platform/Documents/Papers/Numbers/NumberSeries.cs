@@ -47,7 +47,7 @@ internal static class NumberSeries
         return TypedResults.Ok<List<Series>>([.. all.OrderByDescending(each => each.Last)]);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Change(
+    private static async Task<Refusal?> Change(
         Request request,
         PlatformDb db,
         OwnAgency own,
@@ -56,15 +56,15 @@ internal static class NumberSeries
     )
     {
         if (await own.Find(ct) is not { } agency)
-            return OwnAgency.None.ToProblem();
+            return OwnAgency.None;
         if ((own.Beyond(agency) ?? FormFields.Validate(request)) is { } fault)
-            return fault.ToProblem();
+            return fault;
         var all = await book.Of(db, agency, ct);
         if (!all.Exists(each => each.Kind == request.Kind))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var (lead, kind, division) = (request.Lead.Trim(), request.Kind, agency.Division);
         if (await NumberBook.Reform(db, agency, all, kind, lead, request.Padded, "lead", ct) is { } unfit)
-            return unfit.ToProblem();
+            return unfit;
         var form = new
         {
             division,
@@ -73,6 +73,6 @@ internal static class NumberSeries
             request.Padded,
         };
         await db.Commit(new AuditRecord("template.number", "template", division, $"“{kind}”字文号的代字改为{lead}").AddEvidence("config", form), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

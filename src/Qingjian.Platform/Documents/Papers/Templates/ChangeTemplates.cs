@@ -28,14 +28,14 @@ internal static class ChangeTemplates
             .WithSummary("停用文书模板");
     }
 
-    private static async Task<Results<Ok<Taken>, ProblemHttpResult>> Upload(string code, IFormFile file, PlatformDb db, OwnAgency own, CancellationToken ct)
+    private static async Task<Outcome<Taken>> Upload(string code, IFormFile file, PlatformDb db, OwnAgency own, CancellationToken ct)
     {
         if (await own.Find(ct) is not { } agency)
-            return OwnAgency.None.ToProblem();
+            return OwnAgency.None;
         if (own.Kinds(agency).FirstOrDefault(each => each.Code == code) is not { } kind)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (own.Beyond(agency) is { } beyond)
-            return beyond.ToProblem();
+            return beyond;
         if (file.Length > TemplateFaults.Max)
             return Faulty([TemplateFaults.TooLarge]);
         var docx = new byte[file.Length];
@@ -59,17 +59,17 @@ internal static class ChangeTemplates
         };
         db.Add(template);
         await db.Commit(new AuditRecord("template.upload", "template", template.Id, $"上传文书模板：{kind.Name} 第{template.Edition}版"), ct);
-        return TypedResults.Ok(new Taken(template.Id, template.Edition));
+        return new Taken(template.Id, template.Edition);
     }
 
-    private static ProblemHttpResult Faulty(IReadOnlyList<string> faults) =>
+    private static Refusal Faulty(IReadOnlyList<string> faults) =>
         new Refusal(
             "template-faults",
             $"模板有{faults.Count}处须修改，没有保存。",
             new Dictionary<string, string[]> { ["file"] = [.. faults.Take(50)] }
-        ).ToProblem();
+        );
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Put(
+    private static async Task<Refusal?> Put(
         string id,
         bool inForce,
         PlatformDb db,
@@ -79,13 +79,13 @@ internal static class ChangeTemplates
     )
     {
         if (await ReadTemplates.Find(id, db, own, ct) is not var (template, kind))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (own.Beyond(kind.Head.Agency) is { } beyond)
-            return beyond.ToProblem();
+            return beyond;
         if (template.InForce == inForce)
-            return Refusal.Of("template-state", $"这一版{(inForce ? "已经启用" : "没有启用")}，请刷新后核对。").ToProblem();
+            return Refusal.Of("template-state", $"这一版{(inForce ? "已经启用" : "没有启用")}，请刷新后核对。");
         if (inForce && await check.Refuse(template, kind.Head.Agency, ct) is { } unfit)
-            return unfit.ToProblem();
+            return unfit;
         var former = db.Set<PaperTemplate>().Where(each => each.Division == template.Division && each.Code == template.Code && each.InForce);
         foreach (var each in await former.ToListAsync(ct))
             each.InForce = false;
@@ -110,6 +110,6 @@ internal static class ChangeTemplates
             ),
             ct
         );
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -68,10 +68,10 @@ internal static class ReadTemplates
         return TypedResults.Ok(new Shelf(agency.Name, [.. kinds]));
     }
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Present(string code, PlatformDb db, OwnAgency own, CancellationToken ct)
+    private static async Task<Outcome<FileContentHttpResult>> Present(string code, PlatformDb db, OwnAgency own, CancellationToken ct)
     {
         if (await own.Find(ct) is not { } agency || own.Kinds(agency).FirstOrDefault(each => each.Code == code) is not { } kind)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var template = await PaperTemplate.For(db, agency.Division, code, ct);
         var docx =
             template is null ? kind.BuiltIn(db.Now)
@@ -80,15 +80,15 @@ internal static class ReadTemplates
         return TypedResults.File(docx, ReadPaper.DocxType, $"{kind.Name.Replace('/', '、')} 模板.docx");
     }
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Uploaded(string id, PlatformDb db, OwnAgency own, CancellationToken ct) =>
-        await Find(id, db, own, ct) is var (template, _) ? TypedResults.File(template.Docx, ReadPaper.DocxType, template.FileName) : Problems.NotFound();
+    private static async Task<Outcome<FileContentHttpResult>> Uploaded(string id, PlatformDb db, OwnAgency own, CancellationToken ct) =>
+        await Find(id, db, own, ct) is var (template, _) ? TypedResults.File(template.Docx, ReadPaper.DocxType, template.FileName) : Refusal.NotFound;
 
-    private static async Task<Results<Ok<ReadPaper.PaperSheet>, ProblemHttpResult>> Sample(string id, PlatformDb db, OwnAgency own, CancellationToken ct) =>
+    private static async Task<Outcome<ReadPaper.PaperSheet>> Sample(string id, PlatformDb db, OwnAgency own, CancellationToken ct) =>
         await Find(id, db, own, ct) is var (template, kind)
-            ? TypedResults.Ok(ReadPaper.PaperSheet.Of(kind.Sample(template.Docx, db.Now, null).Content))
-            : Problems.NotFound();
+            ? ReadPaper.PaperSheet.Of(kind.Sample(template.Docx, db.Now, null).Content)
+            : Refusal.NotFound;
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> SamplePdf(
+    private static async Task<Outcome<FileContentHttpResult>> SamplePdf(
         string id,
         PlatformDb db,
         OwnAgency own,
@@ -98,10 +98,10 @@ internal static class ReadTemplates
     )
     {
         if (await Find(id, db, own, ct) is not var (template, kind))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var docx = kind.Sample(template.Docx, db.Now, site.Address("/public/paper")).Docx;
         return (await converter.Convert(docx, Convert.ToHexStringLower(SHA256.HashData(docx)), ct)).Try(out var pdf, out var why)
             ? TypedResults.File(pdf, "application/pdf", $"样张 第{template.Edition}版.pdf")
-            : why.ToProblem(StatusCodes.Status503ServiceUnavailable);
+            : why.WithStatus(StatusCodes.Status503ServiceUnavailable);
     }
 }

@@ -19,30 +19,20 @@ internal static class AddSigningKey
         keys.MapPost("/import", Import).Requires(SigningModule.Manages).WithMetadata(Reauthentication.ByPolicy).WithSummary("导入签名密钥及其证书");
     }
 
-    private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Make(
-        ToMake request,
-        PlatformDb db,
-        SigningKeys keys,
-        KeySigners signers,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<SigningKeyView>> Make([Validated] ToMake request, PlatformDb db, SigningKeys keys, KeySigners signers, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (!Enum.IsDefined(request.Algorithm))
-            return Refusal.OfField("field-unfit", "algorithm", "请选择算法。").ToProblem();
+            return Refusal.OfField("field-unfit", "algorithm", "请选择算法。");
         if (request.Trial)
-            return (await keys.MakeTrial(UserInput.Line(request.Name), db.Caller.DivisionCode, request.Algorithm, ct)).ToAnswer();
+            return await keys.MakeTrial(UserInput.Line(request.Name), db.Caller.DivisionCode, request.Algorithm, ct);
         var row = db.Add(signers.RowOf(StoredKey.Make(request.Algorithm), UserInput.Line(request.Name), db.Caller.DivisionCode)).Entity;
-        return TypedResults.Ok(await row.Commit(db, "make", "生成签名密钥", ct));
+        return await row.Commit(db, "make", "生成签名密钥", ct);
     }
 
-    private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Import(ToImport request, PlatformDb db, KeySigners signers, CancellationToken ct)
+    private static async Task<Outcome<SigningKeyView>> Import([Validated] ToImport request, PlatformDb db, KeySigners signers, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (!CertificateFiles.Read(request.Files, request.Password).Try(out var files, out var why))
-            return why.ToProblem();
+            return why;
         why = Refusal.OfField(
             "key-missing",
             "files",
@@ -55,8 +45,8 @@ internal static class AddSigningKey
             {
                 var row = db.Add(signers.RowOf(key, UserInput.Line(request.Name), db.Caller.DivisionCode)).Entity;
                 row.Take(certificate, db.Now);
-                return TypedResults.Ok(await row.Commit(db, "import", "导入签名密钥", ct));
+                return await row.Commit(db, "import", "导入签名密钥", ct);
             }
-        return why.ToProblem();
+        return why;
     }
 }

@@ -18,7 +18,7 @@ internal static class ChangeSigningKey
         keys.MapPost("/{id}/test", Test).Requires(SigningModule.Manages).WithSummary("测试签名密钥");
     }
 
-    private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Certify(
+    private static async Task<Outcome<SigningKeyView>> Certify(
         string id,
         Issued request,
         PlatformDb db,
@@ -27,44 +27,44 @@ internal static class ChangeSigningKey
     )
     {
         if (await Find(id, db, ct) is not { } row)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         db.ExpectVersion(row, request.Version);
         if (!CertificateFiles.Read(request.Files, request.Password).Try(out var files, out var why))
-            return why.ToProblem();
+            return why;
         var (known, offered) = (row.Certificate(), files.Certificates);
         // The certificates of the issuers may come later than the key's own.
         if (known is not null && offered.Count > 0 && !offered.Except(CertificateChoice.WithIssuers(known.Own, [.. offered, .. known.Chain]).Chain).Any())
             offered.Add(known.Own);
         if (!(await CertificateChoice.Among(offered, known, signers.Of(row), db.Now, ct)).Try(out var certificate, out why))
             return why == CertificateChoice.Mismatch && files.Keys.Count > 0
-                ? Refusal.OfField(why.Code, "files", "这个文件里是另一把密钥。请用“添加密钥”导入它，再为印章换用新密钥。").ToProblem()
-                : why.ToProblem();
-        return row.Take(certificate, db.Now) is { } early ? early.ToProblem() : TypedResults.Ok(await row.Commit(db, "certify", "导入印章证书", ct));
+                ? Refusal.OfField(why.Code, "files", "这个文件里是另一把密钥。请用“添加密钥”导入它，再为印章换用新密钥。")
+                : why;
+        return row.Take(certificate, db.Now) is { } early ? early : await row.Commit(db, "certify", "导入印章证书", ct);
     }
 
-    private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Change(string id, Request request, PlatformDb db, CancellationToken ct)
+    private static async Task<Outcome<SigningKeyView>> Change(string id, Request request, PlatformDb db, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not { } row)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
+            return fault;
         db.ExpectVersion(row, request.Version);
         var title =
             request.Retired == row.Retired ? "修改签名密钥的名称"
             : request.Retired ? "停用签名密钥"
             : "恢复使用签名密钥";
         (row.Name, row.Retired) = (UserInput.Line(request.Name), request.Retired);
-        return TypedResults.Ok(await row.Commit(db, "change", title, ct));
+        return await row.Commit(db, "change", title, ct);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Test(string id, PlatformDb db, SigningKeys keys, CancellationToken ct)
+    private static async Task<Refusal?> Test(string id, PlatformDb db, SigningKeys keys, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not { } row)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (!(await keys.Open(id, ct)).Try(out var key, out var why) || !(await key.Sign(CertificateChoice.Challenge(), ct)).Try(out _, out why))
-            return why.ToProblem();
+            return why;
         await db.Commit(new AuditRecord("signing-key.test", "signing-key", id, $"测试签名密钥：{row.Name}"), ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Task<SigningKeyRow?> Find(string id, PlatformDb db, CancellationToken ct) =>

@@ -21,7 +21,7 @@ internal static class ConnectSigningKey
         [FormField("密钥名称", Optional = true)] string? KeyName = null,
         IReadOnlyList<byte[]>? Files = null,
         long Version = 0
-    );
+    ) : IRequest;
 
     public static void Map(RouteGroupBuilder keys)
     {
@@ -29,7 +29,7 @@ internal static class ConnectSigningKey
         keys.MapPost("/{id}/connect", Again).Requires(SigningModule.Manages).WithMetadata(Reauthentication.ByPolicy).WithSummary("重新连接签名设备或者签章服务");
     }
 
-    private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Add(
+    private static async Task<Outcome<SigningKeyView>> Add(
         Request request,
         PlatformDb db,
         KeySigners signers,
@@ -44,26 +44,16 @@ internal static class ConnectSigningKey
             Kind = request.Kind,
         };
         return await Connect(row, request, signers, devices, db.Now, ct) is { } why
-            ? why.ToProblem()
-            : TypedResults.Ok(await db.Add(row).Entity.Commit(db, "connect", "连接签名密钥", ct));
+            ? why
+            : await db.Add(row).Entity.Commit(db, "connect", "连接签名密钥", ct);
     }
 
-    private static async Task<Results<Ok<SigningKeyView>, ProblemHttpResult>> Again(
-        string id,
-        Request request,
-        PlatformDb db,
-        KeySigners signers,
-        SigningDevices devices,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<SigningKeyView>> Again([ById<PlatformDb>(ChecksVersion = true)] SigningKeyRow row, Request request, PlatformDb db, KeySigners signers, SigningDevices devices, CancellationToken ct)
     {
-        if (await db.Set<SigningKeyRow>().FirstOrDefaultAsync(each => each.Id == id, ct) is not { } row)
-            return Problems.NotFound();
-        db.ExpectVersion(row, request.Version);
         if (await Connect(row, request, signers, devices, db.Now, ct) is not { } why)
-            return TypedResults.Ok(await row.Commit(db, "connect", "重新连接签名密钥", ct));
+            return await row.Commit(db, "connect", "重新连接签名密钥", ct);
         await db.DiscardChanges();
-        return why.ToProblem();
+        return why;
     }
 
     private static async Task<Refusal?> Connect(

@@ -13,7 +13,7 @@ internal static class ReadSigningKeys
         keys.MapGet("/{id}/request", Request).Requires(SigningModule.Manages).WithSummary("下载证书申请");
     }
 
-    private static async Task<Results<FileContentHttpResult, ProblemHttpResult>> Request(
+    private static async Task<Outcome<FileContentHttpResult>> Request(
         string id,
         PlatformDb db,
         KeySigners signers,
@@ -21,5 +21,5 @@ internal static class ReadSigningKeys
     ) =>
         await db.Set<SigningKeyRow>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id && each.Kind == SigningKeyKind.Stored, ct) is { } row
             ? TypedResults.File(System.Text.Encoding.ASCII.GetBytes(signers.Stored(row).Request(row.Name)), "application/pkcs10", "证书申请.csr")
-            : Problems.NotFound();
+            : Refusal.NotFound;
 }

@@ -43,10 +43,10 @@ internal static class RequestIntegrityCheck
     private static async Task<Ok<Newest>> Read(PlatformDb db, CancellationToken ct) =>
         TypedResults.Ok(Newest.Of(await HouseCheck.NewestFirst(db).FirstOrDefaultAsync(ct)));
 
-    private static async Task<Results<Ok<Newest>, ProblemHttpResult>> Ask(PlatformDb db, CancellationToken ct)
+    private static async Task<Outcome<Newest>> Ask(PlatformDb db, CancellationToken ct)
     {
         if (await db.Set<HouseCheck>().AnyAsync(check => check.EndedAt == null, ct))
-            return Refusal.Of("check-running", "全面核验正在进行，请等它结束。").ToProblem();
+            return Refusal.Of("check-running", "全面核验正在进行，请等它结束。");
         var asked = new HouseCheck
         {
             Id = NewId.Make(),
@@ -55,7 +55,7 @@ internal static class RequestIntegrityCheck
         };
         db.Add(asked);
         await db.Commit(new AuditRecord("evidence.check", "log", asked.Id, "发起全面核验"), ct);
-        return TypedResults.Ok(Newest.Of(asked));
+        return Newest.Of(asked);
     }
 }
 

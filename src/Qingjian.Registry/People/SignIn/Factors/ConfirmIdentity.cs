@@ -16,14 +16,14 @@ internal static class ConfirmIdentity
     public static bool Stops(this Reauthentication request, Session session, SignInPolicy policy, DateTimeOffset now) =>
         (request == Reauthentication.Always || policy.AsksAgain) && !(session.ProvenAt + Lasts > now);
 
-    public static ProblemHttpResult Wanted() =>
-        Refusal.Of("confirm-wanted", "这一步须再次验证身份，请输入口令或动态码后再办理。").ToProblem(StatusCodes.Status428PreconditionRequired);
+    public static Refusal Wanted() =>
+        Refusal.Of("confirm-wanted", "这一步须再次验证身份，请输入口令或动态码后再办理。").WithStatus(StatusCodes.Status428PreconditionRequired);
 
     /// <summary>As <see cref="Reauthentication.ByPolicy"/>, for an endpoint of which only some calls give rights; null when nothing is owed.</summary>
-    public static async Task<ProblemHttpResult?> Owed(Sessions sessions, Policies policies, DateTimeOffset now, CancellationToken ct) =>
+    public static async Task<Refusal?> Owed(Sessions sessions, Policies policies, DateTimeOffset now, CancellationToken ct) =>
         Reauthentication.ByPolicy.Stops(sessions.InUse, await policies.InForce(ct), now) ? Wanted() : null;
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    public static async Task<Refusal?> Handle(
         Request request,
         SignInDb db,
         Sessions sessions,
@@ -34,25 +34,25 @@ internal static class ConfirmIdentity
     {
         using var turn = await HashingLine.Enter(ct);
         if (turn is null)
-            return Problems.Make429();
+            return Refusal.TooMany;
         var account = await sessions.Owner(ct);
         var auditRecord = new AuditRecord("session.confirm", "account", account.Id, "再次验证身份");
         // No password is as short as a code.
         if (account.TwoFactorEnabled && UserInput.Narrow(request.Secret).Length <= OneTimeCodes.Digits + 1)
         {
             if (!(await door.ByCode(account, request.Secret)).Try(out _, out var why))
-                return why.ToProblem();
+                return why;
         }
         else if (await door.Knows(account, request.Secret) is not { } right)
-            return Refusal.Of("password-locked", "口令连续输错，已暂时锁定，请稍后再试；忘记口令请联系安全管理员。").ToProblem();
+            return Refusal.Of("password-locked", "口令连续输错，已暂时锁定，请稍后再试；忘记口令请联系安全管理员。");
         else if (!right)
         {
             await audit.RecordRefusal(auditRecord, "口令不对", CancellationToken.None);
-            return Refusal.Of("password-current", "口令不对，请重新输入；连续输错会暂时锁定。").ToProblem();
+            return Refusal.Of("password-current", "口令不对，请重新输入；连续输错会暂时锁定。");
         }
         var hash = sessions.InUse.Hash;
         (await db.Sessions.SingleAsync(session => session.Hash == hash, ct)).ProvenAt = db.Now;
         await db.Commit(auditRecord, ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

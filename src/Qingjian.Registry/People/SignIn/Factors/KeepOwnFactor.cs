@@ -62,7 +62,7 @@ internal static class KeepOwnFactor
         return TypedResults.Ok(new Offer(ticket, secret, hash, $"data:image/png;base64,{Convert.ToBase64String(png.GetGraphic(4))}"));
     }
 
-    private static async Task<Results<Ok<Recovery>, ProblemHttpResult>> SetUp(
+    private static async Task<Outcome<Recovery>> SetUp(
         Request request,
         SignInDb db,
         Sessions sessions,
@@ -74,11 +74,11 @@ internal static class KeepOwnFactor
     {
         var account = await sessions.Owner(ct);
         if (account.TwoFactorEnabled)
-            return Refusal.Of("factor-set", "这个账号已经设置了动态码。换手机的，请先解除再设置。").ToProblem();
+            return Refusal.Of("factor-set", "这个账号已经设置了动态码。换手机的，请先解除再设置。");
         if (Opened(Tickets(protection, sessions), request.Ticket) is not var (hash, secret))
-            return Refusal.Of("factor-offer", "这个二维码已经失效，请刷新页面重新扫码。").ToProblem();
+            return Refusal.Of("factor-offer", "这个二维码已经失效，请刷新页面重新扫码。");
         if (OneTimeCodes.StepOf(Base32Encoding.ToBytes(secret), hash, OneTimeCodes.Bare(request.Code), db.Now) is not { } step)
-            return Refusal.OfField("factor-code", "code", $"动态码不对。请核对手机的时间，并确认验证器支持 {hash.InChinese()}。").ToProblem();
+            return Refusal.OfField("factor-code", "code", $"动态码不对。请核对手机的时间，并确认验证器支持 {hash.InChinese()}。");
         db.Factors.Add(
             new SecondFactor
             {
@@ -95,7 +95,7 @@ internal static class KeepOwnFactor
         db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id && s.Kind == Sessions.Browser && s.Hash != mine).ToListAsync(ct));
         var codes = await factors.Renew(account, ct);
         await db.Commit(new AuditRecord("factor.set-up", "account", account.Id, "设置动态码"), ct);
-        return TypedResults.Ok(new Recovery(codes));
+        return new Recovery(codes);
     }
 
     private static async Task<NoContent> Remove(SignInDb db, Sessions sessions, SecondFactors factors, CancellationToken ct)
@@ -106,14 +106,14 @@ internal static class KeepOwnFactor
         return TypedResults.NoContent();
     }
 
-    private static async Task<Results<Ok<Recovery>, ProblemHttpResult>> Renew(SignInDb db, Sessions sessions, SecondFactors factors, CancellationToken ct)
+    private static async Task<Outcome<Recovery>> Renew(SignInDb db, Sessions sessions, SecondFactors factors, CancellationToken ct)
     {
         var account = await sessions.Owner(ct);
         if (!account.TwoFactorEnabled)
-            return Refusal.Of("factor-missing", "这个账号还没有设置动态码，请先设置。").ToProblem();
+            return Refusal.Of("factor-missing", "这个账号还没有设置动态码，请先设置。");
         var codes = await factors.Renew(account, ct);
         await db.Commit(new AuditRecord("factor.recovery-codes", "account", account.Id, "重新生成恢复码"), ct);
-        return TypedResults.Ok(new Recovery(codes));
+        return new Recovery(codes);
     }
 
     private static IDataProtector Tickets(IDataProtectionProvider protection, Sessions sessions) =>

@@ -38,7 +38,7 @@ internal sealed class CredentialChecker(
     private string Source => Tallies.SourceOf(db.Caller.Address);
 
     /// <summary>429 for an address that has failed too often, unless this name is known there; null for all others.</summary>
-    public async Task<ProblemHttpResult?> TurnAway(string name, HttpContext http)
+    public async Task<Refusal?> TurnAway(string name, HttpContext http)
     {
         var policy = await policies.InForce(CancellationToken.None);
         if (await tallies.Read(new(TallyKind.Address, "", Source)) is not { } failed || failed.Count < policy.TriesOfAddress || await IsKnown(name))

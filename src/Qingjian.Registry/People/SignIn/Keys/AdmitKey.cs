@@ -9,7 +9,7 @@ internal sealed class AdmitKey(RegistryDb db, CallerContext context, KeyQuotas q
     private const int ToldOneByOne = 10;
 
     /// <returns>The refusal; null when the request goes on.</returns>
-    public async Task<IResult?> Refuse(HttpContext http, string secret)
+    public async Task<Refusal?> Refuse(HttpContext http, string secret)
     {
         var (hash, now) = (Sessions.HashOf(secret), db.Now);
         var key = await db
@@ -18,7 +18,7 @@ internal sealed class AdmitKey(RegistryDb db, CallerContext context, KeyQuotas q
             .FirstOrDefaultAsync(each => each.Hash == hash || each.FormerHash == hash, http.RequestAborted);
         var ended = Refusal
             .Of("key-ended", "这个接口密钥不存在，或者已经到期、轮换、吊销。请向系统管理员索取现行的密钥。")
-            .ToProblem(StatusCodes.Status401Unauthorized);
+            .WithStatus(StatusCodes.Status401Unauthorized);
         if (key is null)
             return ended;
         var call = $"{http.Request.Method} {(http.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText?.TrimEnd('/')}";
@@ -34,7 +34,7 @@ internal sealed class AdmitKey(RegistryDb db, CallerContext context, KeyQuotas q
         if (key.Networks.Length > 0 && !NetworkList.Holds(key.Networks, context.Current.Address))
         {
             var foreign = Refusal.Of("key-network", $"这个接口密钥不能从地址 {context.Current.Address} 使用。请安全管理员核对允许的来源地址。");
-            return await Refused(key, call, "来源地址不在允许之列", foreign.ToProblem(StatusCodes.Status403Forbidden));
+            return await Refused(key, call, "来源地址不在允许之列", foreign.WithStatus(StatusCodes.Status403Forbidden));
         }
         if (await quotas.Take(key, tallies, now) is { } spent)
         {
@@ -51,14 +51,14 @@ internal sealed class AdmitKey(RegistryDb db, CallerContext context, KeyQuotas q
         if (permissions is null)
         {
             var beyond = Refusal.Of("key-scope", "这个接口密钥没有这项权限。检查、审核、审批和决定须由人登录办理；其他权限请安全管理员另行签发。");
-            return await Refused(key, call, "不在密钥的权限之内", beyond.ToProblem(StatusCodes.Status403Forbidden));
+            return await Refused(key, call, "不在密钥的权限之内", beyond.WithStatus(StatusCodes.Status403Forbidden));
         }
         use.Count(key, now, served: true);
         return null;
     }
 
     // A system that goes on calling shows in the chart of its key; the trail has the first of its refusals.
-    private async Task<IResult> Refused(ApiKey key, string call, string why, IResult answer)
+    private async Task<Refusal> Refused(ApiKey key, string call, string why, Refusal answer)
     {
         use.Count(key, db.Now, served: false);
         if (await tallies.Add(new(TallyKind.Told, key.Id), db.Now + FailedSignIns.Window) <= ToldOneByOne)

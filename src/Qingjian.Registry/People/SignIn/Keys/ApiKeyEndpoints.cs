@@ -59,10 +59,10 @@ internal static class ApiKeyEndpoints
     private static Ok<List<Right>> Rights() =>
         TypedResults.Ok(KeyRights.Offered.Select(duty => new Right(duty, KeyRights.WordsOf(duty), KeyRights.Writes(duty))).ToList());
 
-    private static async Task<Results<Ok<Use>, ProblemHttpResult>> ShowUse(string id, RegistryDb registry, SignInDb db, KeyUse use, CancellationToken ct)
+    private static async Task<Outcome<Use>> ShowUse(string id, RegistryDb registry, SignInDb db, KeyUse use, CancellationToken ct)
     {
         if (!await registry.ApiKeys.AnyAsync(key => key.Id == id, ct))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         await use.Write();
         var used = await db.KeyDays.AsNoTracking().Where(day => day.KeyId == id).OrderByDescending(day => day.Day).Take(DaysShown).ToListAsync(ct);
         var days =
@@ -70,6 +70,6 @@ internal static class ApiKeyEndpoints
             let day = db.Today.AddDays(-ago)
             let calls = used.Find(each => each.Day == day)
             select new UseOfDay(day, calls?.Served ?? 0, calls?.Refused ?? 0);
-        return TypedResults.Ok(new Use([.. days], used.FirstOrDefault()?.LastAt));
+        return new Use([.. days], used.FirstOrDefault()?.LastAt);
     }
 }

@@ -20,21 +20,13 @@ internal static class IssueApiKey
 
     internal sealed record Issued(string Id);
 
-    public static async Task<Results<Ok<Issued>, ProblemHttpResult>> Handle(
-        Request request,
-        RegistryDb db,
-        Workflow<ApiKey> workflow,
-        IDivisions divisions,
-        CancellationToken ct
-    )
+    public static async Task<Outcome<Issued>> Handle([Validated] Request request, RegistryDb db, Workflow<ApiKey> workflow, IDivisions divisions, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         if (!request.Duties.All(KeyRights.Offered.Contains))
-            return Refusal.OfField("key-duty", "duties", "检查、审核、审批、决定和系统管理须由人办理，不能授给接口密钥。请只选列出的权限。").ToProblem();
+            return Refusal.OfField("key-duty", "duties", "检查、审核、审批、决定和系统管理须由人办理，不能授给接口密钥。请只选列出的权限。");
         var own = request.Division == db.Caller.DivisionCode;
         if (!own && (!request.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) || divisions.Find(request.Division) is null))
-            return Refusal.OfField("key-area", "division", "数据范围须是您管辖的地区或其下级，请重新选择。").ToProblem();
+            return Refusal.OfField("key-area", "division", "数据范围须是您管辖的地区或其下级，请重新选择。");
         var key = new ApiKey
         {
             Id = NewId.Make(),
@@ -45,10 +37,10 @@ internal static class IssueApiKey
             IssuedAt = db.Now,
         };
         if ((RenewApiKey.Set(key, request.LastDay, db.Today) ?? LimitApiKey.Set(key, request.Networks, request.PerMinute, request.PerDay)) is { } why)
-            return why.ToProblem();
+            return why;
         key.AwaitDrawing();
         var work = workflow.BeginCreate(key, "issue", "签发，待系统管理员领取", ct);
         await workflow.Commit(key, work.WithReason($"{divisions.NameOf(key.Division)}：{string.Join('；', key.Duties.Select(KeyRights.WordsOf))}"));
-        return TypedResults.Ok(new Issued(key.Id));
+        return new Issued(key.Id);
     }
 }

@@ -5,7 +5,7 @@ internal static class SayLoggers
 {
     internal sealed record Request(bool None);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    public static async Task<Refusal?> Handle(
         Request request,
         SignInDb db,
         RegistryDb registry,
@@ -14,14 +14,14 @@ internal static class SayLoggers
     )
     {
         if (await area.NotCovered("这项设置", "安全管理员办理", ct) is { } beyond)
-            return beyond.ToProblem();
+            return beyond;
         if (request.None && await registry.Outlets.IgnoreQueryFilters().AnyAsync(ct))
-            return Refusal.Of("outlets-exist", "已经登记了排放口。不用在线监控的，请系统管理员在“系统设置”里停用这项功能。").ToProblem();
+            return Refusal.Of("outlets-exist", "已经登记了排放口。不用在线监控的，请系统管理员在“系统设置”里停用这项功能。");
         (await db.OfficeToChange(ct)).NoLoggers = request.None;
         await db.Commit(
             new AuditRecord("office.loggers", "account", OfficeChoice.OnlyId, request.None ? "登记本局不接收自动监测数据" : "登记本局接收自动监测数据"),
             ct
         );
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -48,7 +48,7 @@ internal static class SmallOffice
 
     public static void Map(IEndpointRouteBuilder app)
     {
-        app.MapPut("/api/opening/loggers", SayLoggers.Handle).Requires(Permission.ManagePeople).WithTags("开通向导").WithSummary("登记本局是否接收自动监测数据");
+        app.MapGroup("/api").MapPut("/opening/loggers", SayLoggers.Handle).Requires(Permission.ManagePeople).WithTags("开通向导").WithSummary("登记本局是否接收自动监测数据");
         var office = app.MapGroup("/api/small-office").WithTags("accounts");
         office.MapGet("/", Show).Requires(Permission.DecideCases).WithSummary("管理员兼任的安排，以及等待批准的岗位");
         Acts.Map(office, "/acts").WithSummary("列出兼任的单位里管理员的操作");
@@ -130,27 +130,21 @@ internal static class SmallOffice
         return db.Set<AuditRow>().AsNoTracking().Where(row => titles.Contains(row.Post) && row.ObjectType != "file" && !row.Kind.StartsWith("session."));
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Record(
-        Choice request,
-        SignInDb db,
-        IInstallationArea area,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    [Signals("people")]
+    private static async Task<Refusal?> Record(Choice request, SignInDb db, IInstallationArea area, CancellationToken ct)
     {
         if (await area.NotCovered("管理员兼任", "局领导决定", ct) is { } beyond)
-            return beyond.ToProblem();
+            return beyond;
         var today = db.Today;
         var posts = await db.Posts.AsNoTracking().Where(post => post.EnterpriseId == null && (post.Until == null || post.Until >= today)).ToListAsync(ct);
         if (!request.Small && posts.GroupBy(post => post.PersonId).Any(his => Accounts.AreJoined(his.Select(post => post.Role))))
-            return Refusal.Of("posts-joined", "还有管理员兼任或者申请兼任其他岗位。请安全管理员先把这些岗位交给别人并结束，再办理。").ToProblem();
+            return Refusal.Of("posts-joined", "还有管理员兼任或者申请兼任其他岗位。请安全管理员先把这些岗位交给别人并结束，再办理。");
         (await db.OfficeToChange(ct)).Small = request.Small;
         await db.Commit(new AuditRecord("office.small", "account", OfficeChoice.OnlyId, request.Small ? "允许管理员经批准兼任其他岗位" : "不再允许管理员兼任"), ct);
-        live.Raise("people");
-        return TypedResults.NoContent();
+        return null;
     }
 
-    private static Task<Results<NoContent, ProblemHttpResult>> Approve(
+    private static Task<Refusal?> Approve(
         string id,
         SignInDb db,
         IInstallationArea area,
@@ -158,7 +152,7 @@ internal static class SmallOffice
         CancellationToken ct
     ) => Answer(id, true, db, area, live, ct);
 
-    private static Task<Results<NoContent, ProblemHttpResult>> Refuse(
+    private static Task<Refusal?> Refuse(
         string id,
         SignInDb db,
         IInstallationArea area,
@@ -166,7 +160,7 @@ internal static class SmallOffice
         CancellationToken ct
     ) => Answer(id, false, db, area, live, ct);
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Answer(
+    private static async Task<Refusal?> Answer(
         string id,
         bool approved,
         SignInDb db,
@@ -176,7 +170,7 @@ internal static class SmallOffice
     )
     {
         if ((await WaitingFor(db, area, ct)).Find(post => post.Id == id) is not { AskedFrom: { } from } post)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         var account = await db.Accounts.AsNoTracking().OrderBy(each => each.Disabled).FirstAsync(each => each.PersonId == post.PersonId, ct);
         if (approved)
             (post.Since, post.AskedFrom) = (from > db.Today ? from : db.Today, null);
@@ -186,11 +180,11 @@ internal static class SmallOffice
         await db.Commit(new AuditRecord(approved ? "post.approve" : "post.refuse", "account", account.Id, title), ct);
         live.Raise("people");
         live.Raise("inbox");
-        return TypedResults.NoContent();
+        return null;
     }
 
     // A small office has no second security administrator who could do it.
-    private static async Task<Results<Ok<PasswordSlip>, ProblemHttpResult>> Restore(
+    private static async Task<Outcome<PasswordSlip>> Restore(
         string id,
         RestoreAccess.Request request,
         SignInDb db,
@@ -203,13 +197,13 @@ internal static class SmallOffice
     {
         var (held, account) = (await HeldByAdministrators(db, ct), await db.Accounts.FirstOrDefaultAsync(each => each.Id == id && !each.Disabled, ct));
         if (account is null || !held.Contains(account.PersonId) || !await db.IsSmallOffice(ct))
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if ((await area.NotCovered("管理员的账号", "局领导办理", ct) ?? FormFields.Validate(request)) is { } why)
-            return why.ToProblem();
+            return why;
         await RestoreAccess.ForgetFactor(account, db, factors, ct);
         var slip = await passwords.Draw(account, [.. held[account.PersonId]], ct);
         await db.Commit(new AuditRecord("factor.reset", "account", id, $"重设管理员的口令和动态码 {account.UserName}") { Reason = request.Reason }, ct);
         await door.Unlock(account);
-        return TypedResults.Ok(slip);
+        return slip;
     }
 }

@@ -17,7 +17,7 @@ internal static class BindIdentity
 
     public static void Map(IEndpointRouteBuilder app, RouteGroupBuilder accounts)
     {
-        app.MapPost($"{IdentityService.Address}/bind", Own)
+        app.MapGroup(IdentityService.Address).MapPost("/bind", Own)
             .Requires(Permission.SignedIn)
             .WithTags("session")
             .WithMetadata(Reauthentication.Always)
@@ -26,7 +26,7 @@ internal static class BindIdentity
     }
 
     // He has shown both within minutes: who he is to the service, and the password of the account.
-    private static async Task<Results<NoContent, ProblemHttpResult>> Own(
+    private static async Task<Refusal?> Own(
         SignInDb db,
         Sessions sessions,
         Tallies tallies,
@@ -36,16 +36,16 @@ internal static class BindIdentity
     )
     {
         if (await IdentityService.Read(http, options.Value) is not { } seen)
-            return SignInFromOutside.Lapsed.ToProblem();
+            return SignInFromOutside.Lapsed;
         var (account, provider) = (await sessions.Owner(ct), seen.Provider);
         if (await db.Bindings.AnyAsync(binding => binding.UserId == account.Id && binding.LoginProvider == provider, ct))
-            return Refusal.Of("outside-other", "这个账号已经绑定了统一身份。要更换，请安全管理员先解除。").ToProblem();
+            return Refusal.Of("outside-other", "这个账号已经绑定了统一身份。要更换，请安全管理员先解除。");
         return await SignInFromOutside.Spend(seen, tallies, db, http)
             ? await Keep(account, provider, seen.Subject, db, ct)
-            : SignInFromOutside.Lapsed.ToProblem();
+            : SignInFromOutside.Lapsed;
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> For(
+    private static async Task<Refusal?> For(
         string id,
         Request request,
         SignInDb db,
@@ -54,18 +54,18 @@ internal static class BindIdentity
     )
     {
         if (await AccountEndpoints.Mine(db).FirstOrDefaultAsync(a => a.Id == id, ct) is not { } account)
-            return Problems.NotFound();
+            return Refusal.NotFound;
         if (db.Caller.Is(account.PersonId))
-            return Refusal.Of("own-account", "自己的账号请由另一位安全管理员办理。").ToProblem();
+            return Refusal.Of("own-account", "自己的账号请由另一位安全管理员办理。");
         if (options.Value.Service is not { } service)
-            return Refusal.Of("outside-missing", "本系统没有接入统一身份认证，请先在“统一身份认证”页设置。").ToProblem();
-        return FormFields.Validate(request) is { } fault ? fault.ToProblem() : await Keep(account, service.Key, UserInput.Line(request.Subject), db, ct);
+            return Refusal.Of("outside-missing", "本系统没有接入统一身份认证，请先在“统一身份认证”页设置。");
+        return FormFields.Validate(request) is { } fault ? fault : await Keep(account, service.Key, UserInput.Line(request.Subject), db, ct);
     }
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Keep(Account account, string provider, string subject, SignInDb db, CancellationToken ct)
+    private static async Task<Refusal?> Keep(Account account, string provider, string subject, SignInDb db, CancellationToken ct)
     {
         if (await db.Bindings.AnyAsync(binding => binding.LoginProvider == provider && binding.ProviderKey == subject, ct))
-            return Refusal.OfField("outside-taken", "subject", "这个统一身份已经绑定了账号。要改绑，请先在那个账号上解除。").ToProblem();
+            return Refusal.OfField("outside-taken", "subject", "这个统一身份已经绑定了账号。要改绑，请先在那个账号上解除。");
         db.Bindings.RemoveRange(await db.Bindings.Where(binding => binding.UserId == account.Id).ToListAsync(ct));
         db.Sessions.RemoveRange(await db.Sessions.Where(session => session.AccountId == account.Id && session.Outside).ToListAsync(ct));
         if (subject.Length > 0)
@@ -79,6 +79,6 @@ internal static class BindIdentity
             );
         var audit = new AuditRecord("account.outside", "account", account.Id, $"{(subject.Length > 0 ? "绑定" : "解除")}统一身份 {account.UserName}");
         await db.Commit(audit with { Reason = subject.Length > 0 ? $"{provider} {subject}" : null }, ct);
-        return TypedResults.NoContent();
+        return null;
     }
 }

@@ -42,9 +42,9 @@ internal static class IdentitySettings
     }
 
     private static async Task<IResult> Try(HttpContext http, IOptions<IdentityServiceOptions> options) =>
-        options.Value.Service is { } service ? await IdentityService.Begin(http, service, Page, trial: true) : Problems.NotFound();
+        options.Value.Service is { } service ? await IdentityService.Begin(http, service, Page, trial: true) : Refusal.NotFound.ToProblem();
 
-    private static async Task<Results<NoContent, ProblemHttpResult>> Set(
+    private static async Task<Refusal?> Set(
         Choice choice,
         SettingsStore settingsStore,
         IOptions<IdentityServiceOptions> options,
@@ -57,13 +57,12 @@ internal static class IdentitySettings
             return barred;
         var (now, service) = (options.Value, choice.Service?.Tidied());
         if (service?.Fault() is { } fault)
-            return fault.ToProblem();
+            return fault;
         if (!SecretOf(service, choice.Secret?.Trim() ?? "", now).Try(out var secret, out var why))
-            return why.ToProblem();
+            return why;
         if (!choice.Rebind && service?.Key != now.Service?.Key && await Bound(now.Service?.Key, db, ct) is > 0 and var bound)
             return Refusal
-                .Of("identity-rebind", $"换了认证服务或标识字段，已绑定的 {bound} 个账号须用口令登录一次，重新绑定。确定的请勾选后再保存。")
-                .ToProblem();
+                .Of("identity-rebind", $"换了认证服务或标识字段，已绑定的 {bound} 个账号须用口令登录一次，重新绑定。确定的请勾选后再保存。");
         var change = new SettingChange(
             choice.Version,
             service is null ? "不接入" : $"{service.Name}（{service.Key}），{(service.Enabled ? "启用" : "未启用")}"

@@ -32,9 +32,9 @@ internal static class SignInFromOutside
         TypedResults.Ok(options.Value.Service is { Enabled: true } service ? new Service(service.Name, service.Site) : new(null, ""));
 
     private static async Task<IResult> Start(string? then, HttpContext http, IOptions<IdentityServiceOptions> options) =>
-        options.Value.Service is { Enabled: true } service ? await IdentityService.Begin(http, service, then) : Problems.NotFound();
+        options.Value.Service is { Enabled: true } service ? await IdentityService.Begin(http, service, then) : Refusal.NotFound.ToProblem();
 
-    private static async Task<Results<Ok<SessionView>, ProblemHttpResult>> Handle(
+    private static async Task<Outcome<SessionView>> Handle(
         Request request,
         SignInDb db,
         Sessions sessions,
@@ -47,27 +47,27 @@ internal static class SignInFromOutside
     )
     {
         if (await IdentityService.Read(http, options.Value) is not { } seen)
-            return Lapsed.ToProblem(StatusCodes.Status401Unauthorized);
+            return Lapsed.WithStatus(StatusCodes.Status401Unauthorized);
         var bound = db.Bindings.Where(binding => binding.LoginProvider == seen.Provider && binding.ProviderKey == seen.Subject);
         if (await db.Accounts.FirstOrDefaultAsync(each => bound.Any(binding => binding.UserId == each.Id), ct) is not { } account)
         {
             await failures.Record(null, seen.Name, "统一身份没有绑定账号");
             return Refusal
                 .Of("outside-unbound", $"“{seen.Name}”还没有绑定本系统的账号。请用账号和口令登录一次，即可绑定；没有账号的请联系安全管理员。")
-                .ToProblem(StatusCodes.Status401Unauthorized);
+                .WithStatus(StatusCodes.Status401Unauthorized);
         }
         var posts = await db.PostsOf(account, ct);
         if (account.Disabled || posts.Count == 0)
         {
             await failures.Record(account, seen.Name, account.Disabled ? "账号已停用" : "没有在任的岗位");
-            return Refusal.Of("outside-barred", "您在本系统的账号已停用，或者没有在任的岗位，请联系安全管理员。").ToProblem(StatusCodes.Status401Unauthorized);
+            return Refusal.Of("outside-barred", "您在本系统的账号已停用，或者没有在任的岗位，请联系安全管理员。").WithStatus(StatusCodes.Status401Unauthorized);
         }
         if (!(await door.ByCode(account, string.IsNullOrWhiteSpace(request.Code) ? null : request.Code)).Try(out var by, out var why))
-            return why.ToProblem(StatusCodes.Status401Unauthorized);
+            return why.WithStatus(StatusCodes.Status401Unauthorized);
         if (!await Spend(seen, tallies, db, http))
-            return Lapsed.ToProblem(StatusCodes.Status401Unauthorized);
+            return Lapsed.WithStatus(StatusCodes.Status401Unauthorized);
         await door.Know(account);
-        return TypedResults.Ok(await sessions.Open(new(account, posts, by.Length == 0 ? "统一身份认证" : $"统一身份认证和{by}"), outside: true, http, ct));
+        return await sessions.Open(new(account, posts, by.Length == 0 ? "统一身份认证" : $"统一身份认证和{by}"), outside: true, http, ct);
     }
 
     /// <summary>Uses a ticket up; false when that was done before.</summary>

@@ -13,7 +13,7 @@ internal sealed class CallRates(TimeProvider clock)
         hour = new(TimeSpan.FromHours(1));
 
     /// <summary>The answer to a call beyond its rate; null for one within.</summary>
-    public IResult? Refuse(HttpContext http, Caller caller, SignInPolicy policy)
+    public Refusal? Refuse(HttpContext http, Caller caller, SignInPolicy policy)
     {
         var (path, now) = (http.Request.Path, clock.GetUtcNow());
         // One look at a map asks for dozens of tiles.

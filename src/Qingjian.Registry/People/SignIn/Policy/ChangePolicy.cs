@@ -5,7 +5,7 @@ internal static class ChangePolicy
 {
     internal sealed record Request(SignInPolicy Policy, long Version);
 
-    public static async Task<Results<NoContent, ProblemHttpResult>> Handle(
+    public static async Task<Refusal?> Handle(
         Request request,
         SignInDb db,
         Policies policies,
@@ -14,15 +14,15 @@ internal static class ChangePolicy
     )
     {
         if (await superiors.Hold(Role.SecurityAdministrator, ct))
-            return Refusal.Of("policy-of-superior", "登录策略对整个系统有效，请由上级的安全管理员修改。").ToProblem();
+            return Refusal.Of("policy-of-superior", "登录策略对整个系统有效，请由上级的安全管理员修改。");
         if (!Checked(request.Policy).Try(out var policy, out var why))
-            return why.ToProblem();
+            return why;
         var row = await db.Policies.SingleOrDefaultAsync(ct) ?? db.Policies.Add(new()).Entity;
         if (row.Version != request.Version)
-            return Problems.ChangedByOther();
+            return Refusal.ChangedByOther;
         var inForce = (await policies.Read(ct)).Rules;
         if (PolicyLines.All.FirstOrDefault(line => line.IsKept && line.MeetsLevelThree(inForce) && !line.MeetsLevelThree(policy)) is { } lowered)
-            return Refusal.OfField("policy-lowered", lowered.Field, $"“{lowered.Word}”不能低于等级保护三级的要求，请改回。").ToProblem();
+            return Refusal.OfField("policy-lowered", lowered.Field, $"“{lowered.Word}”不能低于等级保护三级的要求，请改回。");
         // From now on the saved policy holds as it is.
         if (await policies.LevelThreeOn(ct) <= db.Today)
             db.Grace.RemoveRange(await db.Grace.ToListAsync(ct));
@@ -39,7 +39,7 @@ internal static class ChangePolicy
             ct
         );
         await policies.Read(ct);
-        return TypedResults.NoContent();
+        return null;
     }
 
     private static Outcome<SignInPolicy> Checked(SignInPolicy policy)

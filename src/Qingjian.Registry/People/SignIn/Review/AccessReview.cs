@@ -39,20 +39,11 @@ internal static class AccessReview
         review.MapPost("/withdraw", Withdraw).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("收回所选的账号、岗位、令牌和密钥");
     }
 
-    private static async Task<Results<Ok<Withdrawn>, ProblemHttpResult>> Withdraw(
-        Request request,
-        FindDoubtfulAccess find,
-        SignInDb db,
-        Workflow<ApiKey> keys,
-        LiveSignals live,
-        CancellationToken ct
-    )
+    private static async Task<Outcome<Withdrawn>> Withdraw([Validated] Request request, FindDoubtfulAccess find, SignInDb db, Workflow<ApiKey> keys, LiveSignals live, CancellationToken ct)
     {
-        if (FormFields.Validate(request) is { } fault)
-            return fault.ToProblem();
         var ids = request.Ids.ToHashSet();
         if (ids.Count is 0 or > MaxAtOnce)
-            return Refusal.OfField("review-rows", "ids", $"一次请勾选1到{MaxAtOnce}行。").ToProblem();
+            return Refusal.OfField("review-rows", "ids", $"一次请勾选1到{MaxAtOnce}行。");
         var rows = (await find.All(ct)).FindAll(each => ids.Contains(each.Id));
         var (lasting, reason, done) = (await LastAdministrator.Lasting(db, ct), request.Reason.Trim(), 0);
         List<string> kept = rows.Count == ids.Count ? [] : [$"有{ids.Count - rows.Count}行已经不在清单里，没有处理。"];
@@ -63,7 +54,7 @@ internal static class AccessReview
                 done++;
         live.Raise("people");
         live.Raise("inbox");
-        return TypedResults.Ok(new Withdrawn(done, kept));
+        return new Withdrawn(done, kept);
 
         async Task<Refusal?> Remedy(AccessFinding row)
         {
