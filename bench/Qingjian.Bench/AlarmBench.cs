@@ -15,8 +15,8 @@ using Link = Qingjian.Simulator.Loggers.Link;
 
 namespace Qingjian.Bench;
 
-/// <summary>Two figures of the whole program: what judging costs beside receiving, and how long after its packet an alarm stands on the duty board of an open
-/// page.</summary>
+/// <summary>Two figures for the whole program: what judging costs compared with receiving, and how long after its packet an alarm appears on an open page of
+/// the 24-hour watch.</summary>
 internal static class AlarmBench
 {
     private const int RealtimeAnHour = 120,
@@ -47,8 +47,8 @@ internal static class AlarmBench
         return 0;
     }
 
-    // Each hour of everybody is received while judging waits for its turn; then judging catches up alone. The first hours warm up: a program
-    // that has run for minutes is what a bureau has.
+    // Each hour of all loggers is received while judging waits for its lock; then judging catches up alone. The first hours are a warm-up, because a bureau's
+    // program has been running for minutes.
     private static async Task Judging(CrowdInstallation installation, ConcurrentBag<(int Place, Link Link, Uploads Uploads)> lines, DateTime last)
     {
         var (processor, watch) = (TimeSpan.Zero, new Stopwatch());

@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 
 namespace Qingjian.Bench;
 
-/// <summary>Asks a house over HTTP, and times a question that is asked again and again.</summary>
+/// <summary>Sends HTTP requests to an installation, and times a request that is repeated.</summary>
 internal static class Asking
 {
     /// <summary>Calls that count, after one that does not.</summary>
@@ -29,7 +29,7 @@ internal static class Asking
         );
     }
 
-    /// <exception cref="InvalidOperationException">The house refused.</exception>
+    /// <exception cref="InvalidOperationException">The program refused the request.</exception>
     public static async Task<JsonNode> Read(HttpResponseMessage answer)
     {
         var text = await answer.Content.ReadAsStringAsync();
@@ -38,7 +38,7 @@ internal static class Asking
             : throw new InvalidOperationException($"{answer.RequestMessage?.RequestUri}: {text}");
     }
 
-    /// <summary>Takes an act on the version of a thing that is there now.</summary>
+    /// <summary>Runs an action on the current version of an entity.</summary>
     public static async Task<JsonNode> Take(HttpClient who, string thing, string act, object fields)
     {
         var body = JsonSerializer.SerializeToNode(fields)!;

@@ -11,7 +11,7 @@ using static Qingjian.Bench.Asking;
 
 namespace Qingjian.Bench;
 
-/// <summary>A province's cases of ten years: the page of one, lists, an act, and the sweep over the clocks of the tenth that is open.</summary>
+/// <summary>A province's cases of ten years: times a case page, lists, an action, and the sweep over the deadlines of the tenth of them that is open.</summary>
 internal static class CaseBench
 {
     public static int Run(string[] args) => Measure(args.Length > 1 ? int.Parse(args[1], CultureInfo.InvariantCulture) : 200_000).GetAwaiter().GetResult();
@@ -55,7 +55,7 @@ internal static class CaseBench
         return 0;
     }
 
-    // The played case with its clocks, evidence, steps, turns and papers. The clocks of the open ones end over the ninety days ahead.
+    // Copies the played case with its deadlines, evidence, history, inbox entries and papers. The deadlines of the open cases end over the next ninety days.
     private static async Task Copy(MattersDb db, string id, int count)
     {
         var open = FormattableString.Invariant($"i < {count / 10}");

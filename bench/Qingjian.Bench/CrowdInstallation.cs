@@ -25,8 +25,8 @@ using Monitor = Qingjian.Registry.Sources.Monitor;
 
 namespace Qingjian.Bench;
 
-/// <summary>The whole program with a crowd of registered loggers: cement kilns under GB 4915-2013 in one county. Unless the settings name a store, it is
-/// SQLite in a folder that goes with the house.</summary>
+/// <summary>The whole program with many registered loggers: cement kilns under GB 4915-2013 in one county. Unless the settings name a database, it uses SQLite
+/// in a folder that is deleted with the installation.</summary>
 internal sealed class CrowdInstallation : IAsyncDisposable
 {
     /// <summary>Names of the enterprises: this and the MN of the logger.</summary>

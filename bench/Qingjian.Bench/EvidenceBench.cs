@@ -72,7 +72,7 @@ internal static class EvidenceBench
         Say($"{what}: {report.Verdict} in {watch.Elapsed.TotalSeconds:0.0} s, {(GC.GetTotalAllocatedBytes() - before) / 1e6:0} MB allocated");
     }
 
-    // As the house makes it: two entries for each file, a description, an index and the record of the handing-out.
+    // A bundle as the program makes it: two entries for each file, a description, an index and the record of the handing-out.
     private static void Bundle(TransparencyLog log, string keys, string folder, int count, int size, string path)
     {
         var (contents, items, custody) = (new List<(long Index, BundleFile File)>(), new List<DescribedItem>(), new List<CustodyStep>());

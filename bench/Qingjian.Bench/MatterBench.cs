@@ -48,7 +48,7 @@ internal static class MatterBench
         return 0;
     }
 
-    // One clue and its task are made by their acts, then copied. The latest two thousand are open.
+    // One clue and its task are created through their actions, then copied. The latest two thousand are open.
     private static async Task Fill(MattersDb db, HttpClient page, string firm, int count)
     {
         const string content = "窑尾排气筒二氧化硫小时均值 152 mg/m³，超过限值 100 mg/m³，超标 0.52 倍。";

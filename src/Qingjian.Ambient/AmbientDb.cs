@@ -13,7 +13,7 @@ using Qingjian.Ambient.Tracing;
 
 namespace Qingjian.Ambient;
 
-/// <summary>The sites at which the environment is measured, and what is made of their values.</summary>
+/// <summary>Stores the environmental monitoring sites, their values and the records derived from those values.</summary>
 internal sealed class AmbientDb(DbContextOptions<AmbientDb> options, CallerContext caller, TimeProvider clock) : ModuleDb(options, caller, clock)
 {
     protected override string Prefix => "ambient";

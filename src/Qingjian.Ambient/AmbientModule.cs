@@ -17,10 +17,10 @@ using Qingjian.Platform;
 
 namespace Qingjian.Ambient;
 
-/// <summary>环境质量: how air, water and land are, how they will be, and which sources stand behind it.</summary>
+/// <summary>环境质量: the state of air, water and land, forecasts of it, and the sources that cause the pollution.</summary>
 public static class AmbientModule
 {
-    /// <summary>Registers the room.</summary>
+    /// <summary>Registers the module's services.</summary>
     public static IServiceCollection AddAmbient(this IServiceCollection services)
     {
         services.AddModuleDb<AmbientDb>("ambient");
@@ -38,7 +38,7 @@ public static class AmbientModule
         return services;
     }
 
-    /// <summary>The room's endpoints.</summary>
+    /// <summary>Maps the module's endpoints.</summary>
     public static void MapAmbient(this IEndpointRouteBuilder app)
     {
         app.MapSites();

@@ -22,13 +22,13 @@ using Qingjian.Cases.Yearly;
 
 namespace Qingjian.Cases;
 
-/// <summary>案: penalty cases, and what runs beside them.</summary>
+/// <summary>案: penalty cases and their related procedures.</summary>
 public static class CasesModule
 {
-    /// <summary>Every act on a case.</summary>
+    /// <summary>Every action on a case.</summary>
     internal static readonly StateMachine<Case, CaseState> StateMachine = Acts();
 
-    /// <summary>Registers the module; after that of matters, in whose tables' company its own lie.</summary>
+    /// <summary>Registers the module. Call it after the matters module, because its tables are stored with that module's.</summary>
     public static IServiceCollection AddCases(this IServiceCollection services)
     {
         services.AddSingleton(new MigrationSource("cases", typeof(CasesModule).Assembly));

@@ -6,7 +6,7 @@ using Qingjian.Exchange.Returns;
 
 namespace Qingjian.Exchange;
 
-/// <summary>What went to upper platforms, what they gave back, and what came from lower houses.</summary>
+/// <summary>What went to upper platforms, what they gave back, and what came from lower-level installations.</summary>
 internal sealed class ExchangeDb(DbContextOptions<ExchangeDb> options, CallerContext caller, TimeProvider clock) : ModuleDb(options, caller, clock)
 {
     protected override string Prefix => "exchange";

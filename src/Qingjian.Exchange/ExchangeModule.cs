@@ -8,7 +8,7 @@ namespace Qingjian.Exchange;
 /// <summary>数据开放: what other programs read, and what is reported to upper platforms.</summary>
 public static class ExchangeModule
 {
-    /// <summary>Registers the room.</summary>
+    /// <summary>Registers the module's services.</summary>
     public static IServiceCollection AddExchange(this IServiceCollection services)
     {
         services.AddOptions<SensorThingsOptions>().BindChecked("SensorThings").ValidateOnStart();
@@ -19,10 +19,10 @@ public static class ExchangeModule
     /// <summary>Stands before the sign-in.</summary>
     public static void UseExchange(this IApplicationBuilder app) => app.Use(TokenAsPassword.Take);
 
-    /// <summary>The room's endpoints.</summary>
+    /// <summary>Maps the module's endpoints.</summary>
     public static void MapExchange(this IEndpointRouteBuilder app)
     {
-        // The standard describes it, so the house's own description does not.
+        // The standard describes this endpoint, so the program's own API description does not.
         app.Map($"{ServeRequest.Root}/{{**path}}", ServeRequest.Handle).ExcludeFromDescription().Requires(Permission.ReadReadings);
 
         var packages = app.MapGroup("/api/packages").WithTags("exchange");

@@ -13,7 +13,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Exchange;
 
-/// <summary>数据上报: matters leave in the forms of upper platforms, refused rows return, and parcels of lower houses come in.</summary>
+/// <summary>数据上报: matters leave in the forms of upper platforms, refused rows return, and parcels from lower-level installations come in.</summary>
 internal static class UpwardModule
 {
     private const string Tag = "upward";

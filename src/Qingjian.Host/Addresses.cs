@@ -9,7 +9,7 @@ internal static class Addresses
 {
     private static readonly TimeSpan LookEvery = TimeSpan.FromSeconds(2);
 
-    /// <summary>Addresses that a browser can open. Nobody can open 0.0.0.0, so it stands for those of the machine.</summary>
+    /// <summary>Addresses that a browser can open. Nobody can open 0.0.0.0, so it is replaced by the machine's own addresses.</summary>
     /// <param name="listening">An address of <c>Urls</c>, as the server bound it.</param>
     /// <param name="own">Gives the addresses behind the one that is bound.</param>
     public static List<string> Of(string listening, Func<IPAddress, IEnumerable<IPAddress>> own) =>
@@ -20,11 +20,11 @@ internal static class Addresses
     public static string FirstUse(WebApplication app, string code) =>
         $"首次使用：请打开 {PagesOf(app)[0]}/setup?code={code} 创建首个安全管理员（链接只能用一次）。";
 
-    /// <summary>Writes what <c>qingjian address</c> prints into the folder that systemd gave the service, and again once the link is used up. Only root
-    /// and the service can read that folder, and it goes when the service stops.</summary>
+    /// <summary>Writes the text that <c>qingjian address</c> prints into the service's systemd runtime folder, and rewrites it once the setup link is used.
+    /// Only root and the service can read that folder, and it is removed when the service stops.</summary>
     public static async Task Keep(WebApplication app)
     {
-        // Another folder was inherited from some other service that started this program.
+        // A folder with another name was inherited from some other service that started this program.
         if (app.Configuration["RUNTIME_DIRECTORY"] is not { } folder || Path.GetFileName(folder) != "qingjian")
             return;
         var (file, ct) = (Path.Combine(folder, "addresses.txt"), app.Lifetime.ApplicationStopping);

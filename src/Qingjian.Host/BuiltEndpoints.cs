@@ -4,7 +4,7 @@ using Microsoft.Extensions.Primitives;
 
 namespace Qingjian.Host;
 
-/// <summary>All endpoints, built at the first look and kept. The framework would build them anew for each of its readers, at seconds each time.</summary>
+/// <summary>All endpoints, built on first use and cached. The framework would rebuild them for each consumer, which takes seconds each time.</summary>
 internal sealed class BuiltEndpoints(EndpointDataSource[] mapped) : EndpointDataSource
 {
     private readonly Lazy<Endpoint[]> built = new(() => [.. mapped.SelectMany(source => source.Endpoints)]);
@@ -13,7 +13,7 @@ internal sealed class BuiltEndpoints(EndpointDataSource[] mapped) : EndpointData
 
     public override IChangeToken GetChangeToken() => NullChangeToken.Singleton;
 
-    /// <summary>Takes the place of all that was mapped so far.</summary>
+    /// <summary>Replaces all endpoint sources mapped so far with a single cached source.</summary>
     public static void Keep(IEndpointRouteBuilder app)
     {
         var all = new BuiltEndpoints([.. app.DataSources]);

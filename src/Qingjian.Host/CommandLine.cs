@@ -4,12 +4,12 @@ using Qingjian.Host.Moving;
 
 namespace Qingjian.Host;
 
-/// <summary>What was typed: perhaps a command with what it is about, then settings. Without a command the program serves.</summary>
+/// <summary>Parses the command line: an optional command with its argument, then settings. Without a command the program runs as a server.</summary>
 internal static class CommandLine
 {
     private const int Misused = 5;
 
-    /// <summary>Does what was asked; the exit code is that of the program.</summary>
+    /// <summary>Runs the command and returns the program's exit code.</summary>
     public static Task<int> Run(string[] args)
     {
         if (args.Contains("--help") || args.Contains("-h"))

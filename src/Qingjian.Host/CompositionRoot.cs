@@ -23,23 +23,23 @@ using Qingjian.Staff;
 
 namespace Qingjian.Host;
 
-/// <summary>The composition root: every module, every setting, in the order in which a request meets them.</summary>
+/// <summary>The composition root: registers every module and setting, and the middleware in the order in which a request passes through it.</summary>
 internal static class CompositionRoot
 {
     /// <summary>Builds the program; nothing runs and no port is open yet.</summary>
     /// <param name="args">Command line.</param>
-    /// <param name="furnish">Adds what belongs to the process; tests put their clock and settings in here, before anything reads them.</param>
+    /// <param name="furnish">Adds services specific to the process. Tests supply their clock and settings here, before anything reads them.</param>
     public static WebApplication Build(string[] args, Action<WebApplicationBuilder>? furnish = null)
     {
         var builder = WebApplication.CreateBuilder(new WebApplicationOptions { Args = args, ContentRootPath = AppContext.BaseDirectory });
         builder.Configuration.AddEnvironmentVariables("QINGJIAN_").AddCommandLine(args);
         builder.WebHost.ConfigureKestrel(HttpLimits.Apply);
         furnish?.Invoke(builder);
-        // With ASPNETCORE_FORWARDEDHEADERS_ENABLED, which many container images set, the framework would believe everybody to be a proxy.
+        // With ASPNETCORE_FORWARDEDHEADERS_ENABLED, which many container images set, the framework would trust every client as a proxy.
         builder.Configuration["ForwardedHeaders_Enabled"] = "false";
         if (builder.Configuration.GetValue<bool>("Demo:Enabled"))
             (builder.Configuration["SignIn:Demo"], builder.Configuration["Registry:DivisionNames:611000"]) = ("true", "演示市");
-        // The demo can be walked on any day: years without a notice are filled in provisionally and marked 暂定.
+        // The demo must work on any date: years without a holiday notice are filled in provisionally and marked 暂定.
         if (builder.Configuration.GetValue<bool>("Demo:Enabled"))
             builder.Configuration["Law:ProvisionalYearsAhead"] ??= "2";
         // The telephones of the demo's people listen on this machine.
@@ -47,7 +47,7 @@ internal static class CompositionRoot
             builder.Configuration["Messages:Networks"] ??= "127.0.0.1";
         if (builder.Configuration.GetValue<bool>("Demo:Enabled") && builder.Configuration["Reports:Divisions:0"] is null)
             builder.Configuration.AddInMemoryCollection([new("Reports:Divisions:0", "611000")]);
-        // A start that fails is said once and in words by Startup.Guard; at Error the framework would print its stack trace first.
+        // Startup.Guard reports a failed start once, in plain words. At level Error the framework would print its stack trace first.
         builder.Logging.AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.Critical);
 
         builder
@@ -79,7 +79,7 @@ internal static class CompositionRoot
             .AddTelemetry(builder.Configuration)
             .AddInterfaceDescription()
             .AddLocalTls(builder.Configuration)
-            // Only where systemd started it: tells when it is ready, and writes the log in its form.
+            // Takes effect only under systemd: signals readiness, and writes the log in systemd's format.
             .AddSystemd();
         if (Background.Wanted)
         {

@@ -4,11 +4,11 @@ using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host;
 
-/// <summary>For whoever watches the program: <c>/health/live</c> says that it answers, <c>/health/ready</c> that it can do its work.</summary>
+/// <summary>Endpoints for monitoring: <c>/health/live</c> reports that the program answers, <c>/health/ready</c> that it can do its work.</summary>
 internal static class Health
 {
     /// <param name="Status"><c>healthy</c>; <c>degraded</c>: it works and a person has to look; <c>unhealthy</c>: answered with 503.</param>
-    /// <param name="Checks">The same for each part.</param>
+    /// <param name="Checks">The status of each component.</param>
     internal sealed record View(string Status, IReadOnlyDictionary<string, string> Checks);
 
     public static void MapHealth(this IEndpointRouteBuilder app)
@@ -31,7 +31,7 @@ internal static class Health
         );
     }
 
-    // From memory, because every open page asks, and most of all when the database does not answer.
+    // Answered from memory, because every open page polls it, especially when the database does not answer.
     private static JsonHttpResult<View> Standby(StandbyWatch watch, Node node, RestoredCopy restored)
     {
         var word = Word(

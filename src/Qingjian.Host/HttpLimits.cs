@@ -9,7 +9,7 @@ internal static class HttpLimits
     {
         kestrel.AddServerHeader = false;
         kestrel.Limits.MaxRequestHeadersTotalSize = 32 << 10;
-        // Far above the limit of BodyLimits, which refuses in words: the web server itself answers with an empty 414.
+        // Far above the limit of BodyLimits, which refuses with a message. The web server itself would answer with an empty 414.
         kestrel.Limits.MaxRequestLineSize = 512 << 10;
         kestrel.Limits.MaxRequestBodySize = 32 << 20;
         kestrel.Limits.RequestHeadersTimeout = TimeSpan.FromSeconds(15);

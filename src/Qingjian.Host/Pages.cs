@@ -45,7 +45,7 @@ internal static class Pages
         // Pages of the manual may be asked for by their file names.
         app.MapFallback("/manual/{**path}", (HttpRequest request) => Page(request, "index.html")).ForAll();
         app.MapFallback("/sign-in", (HttpRequest request) => Page(request, "sign-in.html")).ForAll();
-        // Whoever is not signed in is not made to load the console first.
+        // Redirect visitors who are not signed in, so that they need not load the console first.
         app.MapFallback("/", (HttpRequest request, CallerContext caller) =>
                 caller.Current.PersonId is "" ? TypedResults.Redirect("/sign-in") : Page(request, "index.html")
             )

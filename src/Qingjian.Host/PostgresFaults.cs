@@ -2,7 +2,7 @@ using Npgsql;
 
 namespace Qingjian.Host;
 
-/// <summary>Says what PostgreSQL refused at the start, and what to do.</summary>
+/// <summary>Explains a PostgreSQL failure at startup, and what to do about it.</summary>
 internal static class PostgresFaults
 {
     /// <returns>A Chinese sentence.</returns>

@@ -5,13 +5,13 @@ using Qingjian.Platform;
 
 namespace Qingjian.Host;
 
-/// <summary>What loggers need not wait for, and what must be done before anything is judged or a page is answered. It is registered last of all that
-/// <see cref="IStartsEarly">start early</see>, so it runs when the gateway listens and no other service has started.</summary>
+/// <summary>Startup work that loggers need not wait for, but that must finish before anything is judged or a page is served. It is registered last among the
+/// services that <see cref="IStartsEarly">start early</see>, so it runs once the gateway listens and before any other service starts.</summary>
 internal sealed class Preparation(IServiceProvider services) : IStartsEarly
 {
     private Task? run;
 
-    /// <summary>Does it now, unless it was done.</summary>
+    /// <summary>Runs the preparation on the first call only.</summary>
     public Task StartingAsync(CancellationToken ct) => run ??= Run(ct);
 
     public Task StartAsync(CancellationToken ct) => Task.CompletedTask;

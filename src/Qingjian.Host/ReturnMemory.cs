@@ -1,7 +1,7 @@
 namespace Qingjian.Host;
 
-/// <summary>Gives back what the process has freed. glibc keeps the most that it ever held, and under an even load the runtime leaves its oldest garbage for
-/// hours. Both look like a leak, and would hide one.</summary>
+/// <summary>Returns freed memory to the operating system. glibc retains its peak allocation, and under a steady load the runtime leaves its oldest garbage
+/// uncollected for hours. Both look like a leak, and would hide a real one.</summary>
 internal sealed class ReturnMemory(TimeProvider clock) : BackgroundService
 {
     private const int MinutesBetweenCollections = 10;

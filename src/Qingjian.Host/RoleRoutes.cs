@@ -2,8 +2,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Host;
 
-/// <summary>Which addresses a program of a cluster answers. One that plays <c>web</c> answers all; the others have only those named here, and
-/// <c>/metrics</c>, which has a door of its own before this.</summary>
+/// <summary>Which addresses a process of a cluster answers. One with the role <c>web</c> answers all; the others answer only those named here, and
+/// <c>/metrics</c>, which has its own endpoint before this check.</summary>
 internal static class RoleRoutes
 {
     private static readonly PathString[] PublicSite = ["/public", "/assets", "/qingjian.svg", "/api/public", "/api/log", "/api/regions"];
@@ -24,7 +24,7 @@ internal static class RoleRoutes
                     return TypedResults.Redirect("/public").ExecuteAsync(http);
                 if (!servesPublic || !Array.Exists(PublicSite, door => request.Path.StartsWithSegments(door)))
                     return Refusal.NotFound.ExecuteAsync(http);
-                // Nobody is signed in here, whatever he brings from the console.
+                // Requests here are always anonymous, even if they carry credentials from the console.
                 request.Headers.Remove("Cookie");
                 request.Headers.Remove("Authorization");
                 return next(http);

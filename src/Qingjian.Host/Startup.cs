@@ -18,11 +18,11 @@ using Qingjian.Registry;
 
 namespace Qingjian.Host;
 
-/// <summary>Starting, and failing to start in words: one sentence and an exit code, no stack trace.</summary>
+/// <summary>Starts the program, and reports a failed start with one sentence and an exit code instead of a stack trace.</summary>
 internal static class Startup
 {
     /// <summary>Exit codes: 0 stopped in order, 3 address in use, 4 store unusable, 5 settings wrong, 1 anything else.</summary>
-    /// <param name="doing">What is tried, in Chinese, for the sentence.</param>
+    /// <param name="doing">The attempted action in Chinese, for the error message.</param>
     /// <param name="run">Gives the exit code when nothing fails.</param>
     public static async Task<int> Guard(string doing, Func<Task<int>> run)
     {
@@ -30,7 +30,7 @@ internal static class Startup
         {
             return await run();
         }
-        // Told to stop while still starting: nothing was promised yet. A time-out is a fault and carries its own reason.
+        // A stop requested during startup is a clean exit, as no work was accepted yet. A timeout is a fault and has its own reason.
         catch (OperationCanceledException stopped) when (stopped.InnerException is not TimeoutException)
         {
             return 0;
@@ -95,7 +95,7 @@ internal static class Startup
     private static string AddressIn(string message) =>
         message.Split(' ').FirstOrDefault(word => word.StartsWith("http", StringComparison.Ordinal))?.TrimEnd(':', '.') ?? "";
 
-    /// <summary>Runs the house until it is told to stop.</summary>
+    /// <summary>Runs the program until it is told to stop.</summary>
     public static async Task<int> Serve(string[] settings)
     {
         await using (var app = CompositionRoot.Build(settings, builder => builder.Services.AddHostedService<ReturnMemory>().AddHostedService<WarmUp>()))
@@ -111,17 +111,17 @@ internal static class Startup
                 app.Logger.LogCritical(fault, "The start met a damaged database.");
             }
         }
-        // This start finds the mark, and serves only the notice.
+        // The second start finds the damage mark, and serves only the notice.
         return await Serve(settings);
     }
 
-    /// <summary>Proves the store, migrates, opens the port of the loggers, does the <see cref="Preparation"/>, then opens the port of the pages.</summary>
+    /// <summary>Verifies the store, migrates, opens the loggers' port, runs the <see cref="Preparation"/>, then opens the port of the pages.</summary>
     public static async Task Start(this WebApplication app)
     {
         if (!Background.Wanted)
         {
             BuiltEndpoints.DemandAccessRules(app.Services.GetRequiredService<EndpointDataSource>());
-            // The build only reads the interface: no data, no ports of ours.
+            // The build only reads the API description, so no data or ports are opened.
             await app.StartAsync();
             return;
         }
@@ -181,7 +181,7 @@ internal static class Startup
         _ = FinishInBackground(app);
     }
 
-    // What did start is ended in order: thrown away while it runs, it would cry out beside the one reason that is to be said.
+    // After a failed start, stops the services that did start. Disposed of while running, they would log errors that obscure the real cause.
     private static async Task StartOrEnd(WebApplication app)
     {
         try
@@ -203,7 +203,7 @@ internal static class Startup
         }
     }
 
-    // Nobody waits for it, and pages that reload come first. What fails here fails again where it is needed, and is told there.
+    // Nothing awaits this work, and it yields to pages that are reloading. Anything that fails here fails again where it is needed, and is reported there.
     private static async Task FinishInBackground(WebApplication app)
     {
         await Task.Delay(TimeSpan.FromSeconds(2), app.Lifetime.ApplicationStopping);

@@ -4,17 +4,18 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Host;
 
-/// <summary>Asks once what the main pages ask, while the program is idle after a start, and throws the answers away. Code and queries are compiled at
-/// their first use, which would otherwise be somebody's first click.</summary>
+/// <summary>Sends the requests of the main pages once, while the program is idle after a start, and discards the responses. Code and queries are compiled on
+/// first use, which would otherwise delay somebody's first click.</summary>
 internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime lifetime, ILogger<WarmUp> log) : BackgroundService
 {
     private const int MaxPauses = 10;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
-    // The head of a team, who sees most pages, in no area of his own.
+    // A team lead, the role that sees most pages, with no area of their own.
     private static readonly Caller Reader = Caller.System with { PersonId = "warm-up", Role = Role.EnforcementLead };
 
-    /// <summary>In the order in which people come to them. <c>{id}</c> is the first row of the list before it; without a row it is left out.</summary>
+    /// <summary>In the order in which people reach them. <c>{id}</c> stands for the first row of the preceding list; if that list is empty, the address is
+    /// skipped.</summary>
     internal static readonly string[] Asked =
     [
         "/api/menu",
@@ -52,7 +53,7 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
         "/api/campaigns",
     ];
 
-    /// <summary>Asks each, after a wait; answers those that failed.</summary>
+    /// <summary>Requests each address after a wait, and returns those that failed.</summary>
     internal async Task<List<string>> AskAll(Func<Task> wait, CancellationToken ct)
     {
         var routes = services
@@ -74,7 +75,7 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
             }
             catch (Exception fault) when (!ct.IsCancellationRequested)
             {
-                // It fails again when somebody asks, and is told then.
+                // The request fails again when a user makes it, and is reported then.
                 log.LogDebug(fault, "{Address} failed in the warm-up.", address);
                 failed.Add($"{address}: {fault.Message}");
             }
@@ -93,7 +94,7 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
         await AskAll(() => UntilIdle(stoppingToken), stoppingToken);
     }
 
-    // Loggers, pages and jobs come first. A program that is never idle still gets there.
+    // Gives priority to loggers, pages and jobs. The wait is limited, so a program that is never idle still warms up.
     private static async Task UntilIdle(CancellationToken ct)
     {
         for (var pauses = 0; pauses < MaxPauses; pauses++)
@@ -105,7 +106,7 @@ internal sealed class WarmUp(IServiceProvider services, IHostApplicationLifetime
         }
     }
 
-    // Past the middleware, which would count the call, record the look and keep the answer.
+    // Calls the endpoint directly, bypassing the middleware, which would count the call, audit the read and cache the response.
     private async Task<JsonNode?> Ask(RouteEndpoint endpoint, string address, string? id, CancellationToken ct)
     {
         await using var scope = services.CreateAsyncScope();

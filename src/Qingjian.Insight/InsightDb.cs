@@ -61,7 +61,7 @@ internal sealed class InsightDb(DbContextOptions<InsightDb> options, CallerConte
             report.Property(r => r.Sections).AsJson();
         });
         modelBuilder.Entity<ReportFile>().HasKey(f => f.ReportId);
-        // A field of a publication keeps the places of what is masked in it.
+        // Lengths must not change, because a publication's field stores the positions of its masked text.
         modelBuilder.MayQuoteInformants(["Fields", "Facts", "Place"], keepLength: true);
         base.OnModelCreating(modelBuilder);
     }

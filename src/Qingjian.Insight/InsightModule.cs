@@ -29,7 +29,7 @@ using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Insight;
 
-/// <summary>Reads and tells: statistics, reports and public disclosure.</summary>
+/// <summary>Statistics, reports and public disclosure.</summary>
 public static class InsightModule
 {
     /// <summary>Registers the module.</summary>

@@ -7,13 +7,13 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Judgement;
 
-/// <summary>What is judged of a day beside the values of its factors: counts of a furnace, and whether it was marked in time.</summary>
+/// <summary>Daily verdicts other than those on factor values: counts of a furnace, and whether marking was done in time.</summary>
 public static class DayFinding
 {
     /// <summary>Chinese name of what is judged under a code; null for a usual factor.</summary>
     public static string? NameOf(string code) => FurnaceVerdict.NameOf(code) ?? MarkVerdict.NameOf(code);
 
-    /// <summary>A count held against what is allowed, as a verdict.</summary>
+    /// <summary>Builds the verdict on a count that is compared with the allowed number.</summary>
     internal static Verdict Of(
         string subject,
         string code,

@@ -25,8 +25,8 @@ using Qingjian.Judgement.Transmission;
 
 namespace Qingjian.Judgement;
 
-/// <summary>All law files, immutable. Every question names a day, and the version in force on that day answers: the day of the
-/// data for a judgement, the start day for a deadline, never today.</summary>
+/// <summary>All law files, immutable. Every lookup takes a day and uses the version in force on that day: the day of the data for a judgement, the start day
+/// for a deadline, never today.</summary>
 public sealed class Rulebook
 {
     private readonly RuleShelves shelves;
@@ -108,7 +108,7 @@ public sealed class Rulebook
             )
         );
 
-    /// <summary>The same in Chinese sentences; null where nothing is known.</summary>
+    /// <summary>The known changes since this version, in Chinese sentences; null where none is known.</summary>
     public string? ChangedInWords(Rule version) => string.Concat(ChangesSince(version).Select(change => change.Text)) is { Length: > 0 } text ? text : null;
 
     /// <summary>All that a judgement of one outlet and day needs; refused when a rule of data validity is missing for the day.</summary>
@@ -139,7 +139,7 @@ public sealed class Rulebook
     public SupervisionRule? SupervisionOn(DateOnly day) =>
         InForce(shelves.Supervision, each => each.Rule, day) is { } rule ? rule with { Pulls = TriggersOn(day) } : null;
 
-    /// <summary>Which finding pulls which trigger of electronic supervision on a day, or null.</summary>
+    /// <summary>The mapping from findings to triggers of electronic supervision on a day, or null.</summary>
     public TriggerRule? TriggersOn(DateOnly day) => InForce(shelves.Triggers, each => each.Rule, day);
 
     /// <summary>The violation catalogue on a day.</summary>
@@ -149,7 +149,7 @@ public sealed class Rulebook
         return catalogues.GetOrAdd(string.Join(' ', files.Select(each => each.Rule.Path)), _ => new(files));
     }
 
-    /// <summary>Every cause as any file has written it, corrected files too: old lists bear their names and articles.</summary>
+    /// <summary>Every cause in every file, corrected files included, because old lists use their names and articles.</summary>
     public IEnumerable<CauseEntry> CausesEver() => shelves.CauseEditions.SelectMany(file => file.Entries);
 
     /// <summary>The kinds of papers on a day.</summary>
@@ -177,8 +177,7 @@ public sealed class Rulebook
                 .OrderBy(each => each.Rule.Id, StringComparer.Ordinal),
         ];
 
-    /// <summary>The forms by which an enterprise of an industry may check itself on a day: the one that officers use there, and those that are for no industry
-    /// alone.</summary>
+    /// <summary>The self-check forms for an enterprise of an industry on a day: the form that officers use for that industry, and the general forms.</summary>
     public IReadOnlyList<FormDefinition> SelfChecksFor(string industry, DateOnly day) =>
         [
             .. ChecklistsOn(day)
@@ -224,11 +223,11 @@ public sealed class Rulebook
     public InstrumentRule? InstrumentsOn(Medium medium, DateOnly day) =>
         InForce(shelves.Instruments.Where(each => each.Medium == medium), each => each.Rule, day);
 
-    /// <summary>What monitors of a medium may be off from a manual measurement on a day, or null.</summary>
+    /// <summary>The tolerances between monitors of a medium and a manual measurement on a day, or null.</summary>
     public ComparisonRule? ComparisonOn(Medium medium, DateOnly day) =>
         InForce(shelves.Comparisons.Where(each => each.Medium == medium), each => each.Rule, day);
 
-    /// <summary>The data flags of an edition of HJ 212 on a day, or null. A logger may speak an edition before it is in force.</summary>
+    /// <summary>The data flags of an edition of HJ 212 on a day, or null. A logger may use an edition before it is in force.</summary>
     public FlagTable? FlagsOn(string edition, DateOnly day)
     {
         var versions = shelves.Flags.Where(each => each.Rule.Id == edition);
@@ -267,7 +266,7 @@ public sealed class Rulebook
     /// <summary>The checks on marks in force on a day, or null.</summary>
     public MarkChecks? MarkChecksOn(DateOnly day) => InForce(shelves.MarkChecks, each => each.Rule, day);
 
-    /// <summary>When a trend is reminded of on a day, or null.</summary>
+    /// <summary>The rule for trend reminders on a day, or null.</summary>
     public TrendRule? TrendsOn(DateOnly day) => InForce(shelves.Trends, each => each.Rule, day);
 
     /// <summary>All versions of the settings of anomaly recognition, oldest first.</summary>
@@ -281,7 +280,7 @@ public sealed class Rulebook
 
     /// <summary>How yellow and red cards are given on a day, or null.</summary>
     /// <param name="day">The day.</param>
-    /// <param name="holds">Says of a path whether its file holds in the place that asks; null for every file.</param>
+    /// <param name="holds">Returns whether the file at a path applies to the caller's area; null accepts every file.</param>
     public CardRule? CardsOn(DateOnly day, Func<string, bool>? holds = null) =>
         InForce(shelves.Cards.Where(each => holds?.Invoke(each.Rule.Path) != false), each => each.Rule, day);
 
@@ -299,7 +298,7 @@ public sealed class Rulebook
                 .SelectMany(each => each.Rows),
         ];
 
-    /// <summary>How a year's amount is held against the permit on a day, or null.</summary>
+    /// <summary>The rule for comparing a year's amount with the permit on a day, or null.</summary>
     public TotalRule? TotalsOn(DateOnly day) => InForce(shelves.Totals, each => each.Rule, day);
 
     /// <summary>The settings of automatic sampling on a day, or null.</summary>

@@ -24,9 +24,10 @@ using Qingjian.Judgement.Transmission;
 
 namespace Qingjian.Judgement;
 
-/// <summary>What loading came to: the book of all sound files, and the faults of the others by file and field.</summary>
+/// <summary>The result of loading: the book of all valid files, and the faults of the others by file and field.</summary>
 /// <param name="Book">Rules of the sound files; a faulty file is left out as a whole.</param>
-/// <param name="Faults">One refusal for each faulty field. A house that starts with faults judges with less law than it believes: refuse to start.</param>
+/// <param name="Faults">One refusal for each faulty field. A program that starts with faults would judge with rules missing and not know it: refuse to
+/// start.</param>
 public sealed record RulebookLoading(Rulebook Book, IReadOnlyList<Refusal> Faults)
 {
     internal static RulebookLoading Of(IEnumerable<LawFile> files)
@@ -48,7 +49,7 @@ public sealed record RulebookLoading(Rulebook Book, IReadOnlyList<Refusal> Fault
                 own.Insert(0, Refusal.OfField("law-file", "", $"规则文件 {file.Path} {stray}"));
             faults.AddRange(own);
         }
-        // What was judged by a file that has been corrected still finds it by its digest; nothing new is judged by it.
+        // A corrected file can still be found by its digest for old verdicts, but is not used for new ones.
         var corrected = read.Select(each => each.Rule.Corrects).OfType<string>().ToHashSet(StringComparer.Ordinal);
         foreach (var (_, keep) in read.Where(each => !corrected.Contains(each.Rule.Path)))
             keep();
@@ -64,7 +65,7 @@ public sealed record RulebookLoading(Rulebook Book, IReadOnlyList<Refusal> Fault
         return new(new Rulebook(shelves), faults);
     }
 
-    // Factors stand in other files, so a checklist is held against them when all are read.
+    // Factors are defined in other files, so checklists are validated against them after all files are read.
     private static void LeaveOutUnmeasurable(RuleShelves shelves, List<Refusal> faults)
     {
         var factors = shelves.Factors.OrderByDescending(each => each.Rule.InForceFrom).SelectMany(each => each.Factors).ToList();
@@ -131,12 +132,12 @@ public sealed record RulebookLoading(Rulebook Book, IReadOnlyList<Refusal> Fault
         && other.Corrects != one.Path
         && OwnSettings.IsTuning(one) == OwnSettings.IsTuning(other);
 
-    // Reads the whole body (so that every fault is noted) and returns what puts it on its shelf.
+    // Reads the whole body, so that every fault is noted, and returns the action that adds it to its list.
     private static Action Body(LawNode node, Rule rule, RuleShelves shelves)
     {
         switch (rule.Kind)
         {
-            // Read by the rooms that use them; here only their heads and digests are kept.
+            // These files are read by the modules that use them; here only their headers and digests are stored.
             case "clue-sources"
             or "plan-indicators"
             or "air-index"
@@ -397,7 +398,7 @@ internal sealed class RuleShelves
     internal List<TriggerRule> Triggers { get; } = [];
     internal List<CauseFile> Causes { get; } = [];
 
-    /// <summary>With those that have been corrected.</summary>
+    /// <summary>All cause files, including those that have been corrected.</summary>
     internal List<CauseFile> CauseEditions { get; } = [];
     internal List<PaperCatalogue> Papers { get; } = [];
     internal List<(Rule Rule, FormDefinition Form)> Checklists { get; } = [];

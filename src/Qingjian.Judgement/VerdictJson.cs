@@ -11,7 +11,7 @@ namespace Qingjian.Judgement;
 /// <summary>The canonical bytes of a verdict. Version 1; a change of form is a new version, so old digests stay checkable.</summary>
 internal static class VerdictJson
 {
-    // Most verdicts on an hour are shorter.
+    // The JSON of most hourly verdicts is shorter than this.
     private const int Usual = 2_048;
     private static readonly JsonWriterOptions Options = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 

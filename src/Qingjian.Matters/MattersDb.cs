@@ -8,7 +8,7 @@ using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Matters;
 
-/// <summary>The rows of all wings, here and in the room above: their things move in one commit with clues and tasks.</summary>
+/// <summary>The rows of all feature folders, of this module and of the module above it: their entities change in one commit with clues and tasks.</summary>
 internal sealed class MattersDb(
     DbContextOptions<MattersDb> options,
     CallerContext caller,
@@ -25,20 +25,20 @@ internal sealed class MattersDb(
     public DbSet<Recusal> Recusals => Set<Recusal>();
     public DbSet<Inspection> Inspections => Set<Inspection>();
 
-    // Read by the query filters at each query: the caller, where he reads only his own reports.
+    // Read by the query filters at each query: the caller's id, if the caller may read only their own reports.
     private string? Reporter => Caller.OnlyReports ? Caller.PersonId : null;
     private string? Body => Caller.Role == Role.ThirdParty ? Caller.OrganisationId ?? "" : null;
     private string NamedReporter => NameList.Of([Caller.PersonId]);
 
-    // The points that wait in a campaign say where officers will go. Its heads know them, and once it runs those who enter results.
+    // A campaign's waiting points reveal where officers will go. Only heads see them and, once the campaign runs, those who enter results.
     private string? PointReader => Caller.Role is null || Caller.HeadsVisits ? null : Caller.PersonId;
     private bool RecordsPoints => Caller.May(Permission.CheckOrders) || Guest is not null;
     private string? Guest => Caller.Role == Role.GuestOfficer ? Caller.PersonId : null;
     private DbSet<CampaignGuest> CampaignGuests => Set<CampaignGuest>();
     private DbSet<Campaign> AllCampaigns => Set<Campaign>();
 
-    /// <summary>The recusals that stand in any area, for one enterprise or for all. One that was declared before its account was joined to a person binds
-    /// that person.</summary>
+    /// <summary>Lists the recusals in force in any area, for one enterprise or for all. A recusal declared before its account was joined to a person binds that
+    /// person.</summary>
     public async Task<List<(string PersonId, Recusal Row)>> StandingRecusals(string? enterpriseId, CancellationToken ct)
     {
         var all = Recusals.IgnoreQueryFilters().AsNoTracking().Where(row => row.EndedAt == null);

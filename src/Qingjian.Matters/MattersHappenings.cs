@@ -3,7 +3,7 @@ using Qingjian.Matters.Complaints;
 
 namespace Qingjian.Matters;
 
-/// <summary>Tells the file of an enterprise of its clues, tasks, sealed records, complaints and points in campaigns.</summary>
+/// <summary>Supplies the file of an enterprise with its clues, tasks, sealed records, complaints and campaign points.</summary>
 internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
 {
     public IReadOnlyDictionary<string, Permission> Matters { get; } =
@@ -99,7 +99,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
         }
         if (db.Caller.May(Permission.ReadCases))
         {
-            // Joined to the points, which are withheld while they tell of a visit to come.
+            // Steps are joined to their points, because a point is withheld while it would reveal a coming visit.
             var ofPoints =
                 from point in db.Set<CampaignPoint>()
                 join step in db.KnownSteps() on point.Id equals step.ObjectId
@@ -116,7 +116,7 @@ internal sealed class MattersHappenings(MattersDb db) : ISourceHappenings
                     null
                 );
             found.AddRange(await ofPoints.Take(max).ToListAsync(ct));
-            // Number and kind alone: what an informant wrote may tell who he is.
+            // Only the number and kind are shown, because an informant's words may identify them.
             var complaints = await db.Set<Complaint>()
                 .AsNoTracking()
                 .Where(c => c.EnterpriseId == enterpriseId && (until == null || (c.AcceptedAt ?? c.ReceivedAt) <= until))

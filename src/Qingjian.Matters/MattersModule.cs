@@ -119,10 +119,10 @@ public static class MattersModule
         await ActivatorUtilities.CreateInstance<SeedCrossTables>(scope.ServiceProvider).Run(area, besideClues, ct);
     }
 
-    /// <summary>Takes the calendar years that administrators loaded; once, after the migrations and before anything counts days.</summary>
+    /// <summary>Loads the calendar years that administrators added. Runs once, after the migrations and before anything counts days.</summary>
     public static Task RecallCalendar(this IServiceProvider services, CancellationToken ct) => services.GetRequiredService<LoadedYears>().Take(ct);
 
-    /// <summary>Takes the statutes that the legal desk loaded; their articles are not parsed before somebody reads one.</summary>
+    /// <summary>Loads the statutes that the legal desk imported. Their articles are not parsed until somebody reads one.</summary>
     public static Task RecallStatutes(this IServiceProvider services, CancellationToken ct) => services.GetRequiredService<LoadedStatutes>().Take(ct);
 
     /// <summary>Loads the words that are hidden in stored texts; at each start, after the data migrations and before a page is answered.</summary>
@@ -137,6 +137,6 @@ public static class MattersModule
                 )
         );
 
-    /// <summary>Works out again the deadlines that waited for a year of the calendar; at a start with another build or law.</summary>
+    /// <summary>Recalculates the deadlines that were waiting for a year of the calendar. Runs at a start with a different build or law.</summary>
     public static Task RecountWaitingDeadlines(this IServiceProvider services, CancellationToken ct) => RecountWaiting.Run(services, ct);
 }

@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Matters;
 
-/// <summary>What of clues and tasks waits, and what is late.</summary>
+/// <summary>Overview cards for the clues and tasks that are waiting or overdue.</summary>
 internal sealed class MattersOverview(MattersDb db) : IOverviewSource
 {
     public int Order => 30;

@@ -21,7 +21,7 @@ using Qingjian.Monitoring.Supervision.Orders;
 
 namespace Qingjian.Monitoring;
 
-/// <summary>House data of monitoring: verdicts that need somebody's attention, confirmations of rules, marks, supervision orders.</summary>
+/// <summary>Business data of monitoring: verdicts that need somebody's attention, confirmations of rules, marks, supervision orders.</summary>
 internal sealed class MonitoringDb(DbContextOptions<MonitoringDb> options, CallerContext caller, TimeProvider clock) : ModuleDb(options, caller, clock)
 {
     protected override string Prefix => "monitoring";
@@ -29,10 +29,10 @@ internal sealed class MonitoringDb(DbContextOptions<MonitoringDb> options, Calle
     public DbSet<VerdictRecord> Verdicts => Set<VerdictRecord>();
     public DbSet<JudgementState> States => Set<JudgementState>();
 
-    /// <summary>The turns of a cluster in which this context writes, and the sum of their numbers when they were taken; null outside one.</summary>
+    /// <summary>The cluster locks under which this context writes, and the sum of their fencing numbers when they were taken; null outside a lock.</summary>
     public (string[] Keys, long Sum)? Turn { get; set; }
 
-    /// <summary>Remembers how far recurring work has come. That alone is no act of anybody: plain SQL, without a line in the trail.</summary>
+    /// <summary>Stores how far recurring work has come. That alone is nobody's action: plain SQL, without an entry in the audit log.</summary>
     /// <param name="key">Whose position.</param>
     /// <param name="value">Position, day number or hour, as its owner counts.</param>
     /// <param name="ct">Cancels.</param>

@@ -38,10 +38,10 @@ using Qingjian.Platform.Operations.SettingsPage;
 
 namespace Qingjian.Platform;
 
-/// <summary>The plumbing: storage, access, facts, evidence queue, files, live updates.</summary>
+/// <summary>The platform infrastructure: storage, access, events, evidence queue, files, live updates.</summary>
 public static class PlatformModule
 {
-    /// <summary>Registers the plumbing.</summary>
+    /// <summary>Registers the platform infrastructure.</summary>
     public static IServiceCollection AddPlatform(this IServiceCollection services, IConfiguration configuration)
     {
         services
@@ -116,7 +116,7 @@ public static class PlatformModule
         return services;
     }
 
-    /// <summary>Registers a module's context on the house database and its embedded migrations.</summary>
+    /// <summary>Registers a module's context on the main database, and its embedded migrations.</summary>
     public static IServiceCollection AddModuleDb<TDb>(this IServiceCollection services, string module)
         where TDb : ModuleDb
     {
@@ -125,7 +125,7 @@ public static class PlatformModule
         return services.AddSingleton(new MigrationSource(module, typeof(TDb).Assembly));
     }
 
-    /// <summary>Builds the models of all modules, which takes seconds. Whoever needs one sooner builds it himself.</summary>
+    /// <summary>Builds the models of all modules, which takes seconds. Code that needs a model sooner builds it on first use.</summary>
     public static void LearnTables(this IServiceProvider services)
     {
         using var scope = services.CreateScope();
@@ -133,7 +133,7 @@ public static class PlatformModule
             tables.Learn(scope.ServiceProvider);
     }
 
-    /// <summary>Headers, breakage, origin check and the duty guard. The sign-in middleware stands before this.</summary>
+    /// <summary>Headers, unhandled errors, origin check and the permission guard. The sign-in middleware comes before this.</summary>
     public static void UsePlatformGuards(this IApplicationBuilder app)
     {
         app.Use(SecurityHeaders.CheckOrigin);
@@ -151,7 +151,7 @@ public static class PlatformModule
     /// <summary>Refuses a body that is too large for its route; right after routing, before anything reads one.</summary>
     public static void UseBodyLimits(this IApplicationBuilder app) => app.Use(BodyLimits.Guard);
 
-    /// <summary>Who asks, headers and the exception edge; first in the pipeline.</summary>
+    /// <summary>The caller's address, the headers and the exception handler; first in the pipeline.</summary>
     /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">A trusted proxy or a site that may embed is written wrongly.</exception>
     public static void UsePlatformEdge(this IApplicationBuilder app)
     {
@@ -194,5 +194,5 @@ public static class PlatformModule
     }
 }
 
-/// <summary>The tables of one module, learnt at the first look.</summary>
+/// <summary>The table model of one module, built on first use.</summary>
 internal sealed record TablesOf(Func<IServiceProvider, IModel> Learn);

@@ -12,6 +12,6 @@ public sealed class BorderServiceOptions
     /// <summary>Inner addresses and networks that such a gateway may have, with commas between them.</summary>
     public string Networks { get; set; } = "";
 
-    /// <summary>How long the border of one county may take.</summary>
+    /// <summary>The timeout for fetching the border of one county.</summary>
     public TimeSpan Patience { get; set; } = TimeSpan.FromSeconds(20);
 }

@@ -2,11 +2,11 @@ using Qingjian.Registry.Demo;
 
 namespace Qingjian.Registry;
 
-/// <summary>The demo city's door: used only by a house that is started as a demonstration.</summary>
+/// <summary>The demo city's module class: used only by an installation that is started as a demonstration.</summary>
 public static class DemoCityModule
 {
-    /// <summary>Seeds sources and people from a city file into an empty house; does nothing in any other.</summary>
-    /// <param name="services">Of the house.</param>
+    /// <summary>Seeds sources and people from a city file into an empty installation; does nothing in any other.</summary>
+    /// <param name="services">The program's services.</param>
     /// <param name="file">The city.</param>
     /// <param name="ct">Cancels.</param>
     /// <param name="present">The real time, where the city begins earlier to play its last weeks.</param>

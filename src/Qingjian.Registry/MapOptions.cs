@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Settings;
 
 namespace Qingjian.Registry;
 
-/// <summary>Base maps of the bureau's own under the points (section <c>Map</c>), such as 天地图. Without one the map stands on the shipped borders.</summary>
+/// <summary>The bureau's own base maps, drawn under the points (section <c>Map</c>), such as 天地图. Without one the map shows only the shipped borders.</summary>
 public sealed class MapOptions : IValidatableObject
 {
     /// <summary>The base maps as the page 系统设置 stores them.</summary>
@@ -12,18 +12,18 @@ public sealed class MapOptions : IValidatableObject
     /// <summary>The base maps that people can choose from.</summary>
     public List<BaseMapOptions> Base { get; } = [];
 
-    /// <summary>How long a tile may take.</summary>
+    /// <summary>The timeout for fetching a tile.</summary>
     public TimeSpan Patience { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Memory in which each process keeps tiles, in megabytes; nought keeps none.</summary>
+    /// <summary>Size of each process's tile cache, in megabytes; zero disables the cache.</summary>
     [Range(0, 16_384)]
     public int CacheMegabytes { get; set; } = 64;
 
     /// <summary>Where the tiles of 天地图 are fetched when it is chosen on the page.</summary>
     public string Tianditu { get; set; } = "https://t0.tianditu.gov.cn";
 
-    /// <summary>Inner addresses and networks that a service typed on the page may have, with commas between them. By default the private networks, so
-    /// never the machine itself or a link-local address.</summary>
+    /// <summary>Comma-separated internal addresses and networks allowed for a service entered on the page. By default the private networks, so never the
+    /// machine itself or a link-local address.</summary>
     public string Networks { get; set; } = Platform.Core.Http.OutboundConnection.PrivateNetworks;
 
     /// <inheritdoc/>
@@ -49,7 +49,7 @@ public sealed class BaseMapOptions
     /// <summary>Address of a tile with <c>{z}</c>, <c>{x}</c> and <c>{y}</c> for TileMatrix, TileCol and TileRow, and <c>{key}</c> for the key.</summary>
     public string Address { get; set; } = "";
 
-    /// <summary>The same for a second service that has only names and is laid over the first.</summary>
+    /// <summary>The tile address of a second service that has only place names and is drawn over the first.</summary>
     public string Names { get; set; } = "";
 
     /// <summary>Key of the service. Only this program sees it.</summary>
@@ -67,7 +67,7 @@ public sealed class BaseMapOptions
     /// <summary>First level that the service has.</summary>
     public int FirstLevel { get; set; } = 1;
 
-    /// <summary>Last level that the service has; nearer the tiles are drawn larger.</summary>
+    /// <summary>Last level that the service has; at closer zoom its tiles are enlarged.</summary>
     public int LastLevel { get; set; } = 18;
 
     /// <summary>Its address was typed on the page: only public addresses and <see cref="MapOptions.Networks"/> are called, and no proxy.</summary>

@@ -121,7 +121,7 @@ internal sealed class RegistryDb(DbContextOptions<RegistryDb> options, CallerCon
             delivery.Property(d => d.Position).ValueGeneratedOnAdd();
         });
         modelBuilder.Entity<Binding>().Property(b => b.Codes).AsJson();
-        // Known to the model, so that a row is deleted before another takes its place.
+        // The unique index is declared in the model so that a row is deleted before another takes its place.
         modelBuilder.Entity<Factor>().HasIndex(f => new { f.OutletId, f.Code }).IsUnique();
         Belongs<Outlet, Enterprise>(modelBuilder, nameof(Outlet.EnterpriseId));
         Belongs<OutletStandard, Outlet>(modelBuilder, nameof(OutletStandard.OutletId));
@@ -163,7 +163,7 @@ internal sealed class RegistryDb(DbContextOptions<RegistryDb> options, CallerCon
         modelBuilder.Entity<Absence>().HasQueryFilter(a => People.Any(p => p.Id == a.PersonId));
     }
 
-    // Tells the order of writing; the tables hold the references themselves.
+    // Declares a foreign key only so that rows are written in the right order; the tables define the constraints themselves.
     private static void Belongs<TPart, TWhole>(ModelBuilder model, string key)
         where TPart : class
         where TWhole : class => model.Entity<TPart>().HasOne<TWhole>().WithMany().HasForeignKey(key).OnDelete(DeleteBehavior.Restrict);

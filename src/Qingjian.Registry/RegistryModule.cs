@@ -41,7 +41,7 @@ namespace Qingjian.Registry;
 /// <summary>Sources (源) and people (人).</summary>
 public static class RegistryModule
 {
-    /// <summary>Registers the room.</summary>
+    /// <summary>Registers the module's services.</summary>
     public static IServiceCollection AddRegistry(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddOptions<RegistryOptions>().BindChecked("Registry").ValidateOnStart();
@@ -152,7 +152,7 @@ public static class RegistryModule
         return services;
     }
 
-    /// <summary>The room's endpoints.</summary>
+    /// <summary>Maps the module's endpoints.</summary>
     public static void MapRegistry(this IEndpointRouteBuilder app)
     {
         PlaceEndpoints.Map(app);

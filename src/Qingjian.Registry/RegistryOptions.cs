@@ -9,7 +9,7 @@ public sealed class RegistryOptions
     [Range(1, 365)]
     public int CertificateWarningDays { get; set; } = 90;
 
-    /// <summary>How often other nodes' changes are looked for.</summary>
+    /// <summary>How often the stations are checked for changes made by other nodes.</summary>
     public TimeSpan StationsLookAgain { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>Names that differ from the shipped table, by division code: a renamed division, or the demo city.</summary>

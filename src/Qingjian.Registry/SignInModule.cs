@@ -23,14 +23,14 @@ namespace Qingjian.Registry;
 /// <summary>Accounts, posts, sessions, personal tokens and keys of other systems.</summary>
 public static class SignInModule
 {
-    /// <summary>Registers sign-in; its migrations lie with Registry's.</summary>
+    /// <summary>Registers sign-in; its migrations are stored with Registry's.</summary>
     public static IServiceCollection AddSignIn(this IServiceCollection services, IConfiguration configuration)
     {
         services.AddOptions<AccessOptions>().BindChecked("SignIn").ValidateOnStart();
         services.AddModuleDb<SignInDb>("registry").AddSingleton<SetupCode>().AddScoped<ISuperiors, Superiors>();
         services.AddScoped<IOffice, OfficeQuestions>().AddScoped<IInboxSource, WaitingPostInbox>();
         services.AddIdentityCore<Account>(identity => identity.User.AllowedUserNameCharacters = null!).AddPasswordValidator<PasswordRules>();
-        // Identity's own length and digit rules give way to the profile.
+        // Identity's own length and digit rules are relaxed, because the password profile decides.
         services.Configure<IdentityOptions>(identity =>
             identity.Password = new PasswordOptions
             {
@@ -82,10 +82,10 @@ public static class SignInModule
             .AddScoped<IOutsideBodies, OutsideBodies>();
     }
 
-    /// <summary>Knows the caller of each request.</summary>
+    /// <summary>Adds the middleware that identifies the caller of each request.</summary>
     public static void UseSignIn(this IApplicationBuilder app)
     {
-        // Takes the answer of the identity service. Left to the framework it would stand before the headers of the proxy are read.
+        // Handles the callback of the identity service. If the framework added it, it would run before the proxy's headers are read.
         app.UseAuthentication();
         app.Use(IdentifyCaller.Run);
     }
@@ -133,7 +133,7 @@ public static class SignInModule
 
     /// <summary>Whether the key of another system can be given the right to a call.</summary>
     /// <param name="call">Method and route, e.g. <c>POST /api/clues</c>.</param>
-    /// <param name="asked">The duty of its endpoint.</param>
+    /// <param name="asked">The permission that the call's endpoint requires.</param>
     public static bool OpensToKeys(string call, Platform.Core.Access.Permission asked) => KeyRights.Opens(call, asked);
 
     /// <summary>Whether an endpoint with this metadata refuses tokens, so that only a signed-in browser can call it.</summary>

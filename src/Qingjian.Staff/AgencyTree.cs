@@ -15,7 +15,7 @@ internal enum AgencyLevel
     Township,
 }
 
-/// <summary>Who stands below whom. An organisation stands below the one it names; else below the nearest bureau or branch that covers it.</summary>
+/// <summary>The hierarchy of organisations. An organisation's parent is the one that it names, otherwise the nearest bureau or branch that covers it.</summary>
 internal sealed class AgencyTree
 {
     private readonly ILookup<string?, OrganisationCard> below;
@@ -39,10 +39,10 @@ internal sealed class AgencyTree
         }
     }
 
-    /// <summary>Those directly below one; the topmost for null.</summary>
+    /// <summary>The organisations directly below the given one; the topmost ones for null.</summary>
     public IEnumerable<OrganisationCard> Below(string? id) => below[id];
 
-    /// <summary>Ids of one and all below it.</summary>
+    /// <summary>Ids of an organisation and all organisations below it.</summary>
     public IEnumerable<string> Within(string id) => below[id].SelectMany(card => Within(card.Id)).Prepend(id);
 
     public static AgencyLevel LevelOf(OrganisationCard card) =>

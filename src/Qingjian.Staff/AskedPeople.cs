@@ -1,9 +1,9 @@
 namespace Qingjian.Staff;
 
-/// <summary>Whom a list is about.</summary>
+/// <summary>Selects the people that a list covers.</summary>
 internal static class AskedPeople
 {
-    /// <summary>The one who is named, also after he has left; else everybody on the roll in the area that is asked.</summary>
+    /// <summary>The named person, even after leaving; otherwise everybody on the roll in the requested area.</summary>
     public static async Task<List<Employee>> Asked(this IPersonnel personnel, string? personId, ListQuery query, CancellationToken ct)
     {
         if (!string.IsNullOrEmpty(personId))

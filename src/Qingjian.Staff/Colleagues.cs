@@ -5,11 +5,11 @@ internal sealed class Colleagues(IOfficers officers, CallerContext caller)
 {
     internal sealed record Choice(string Id, string Name, string Unit);
 
-    /// <summary>Mapped beside each form that asks for one, with the duty of that form.</summary>
+    /// <summary>Mapped beside each form that asks for a colleague, with the permission of that form.</summary>
     public static async Task<Ok<List<Choice>>> Offer(Colleagues colleagues, CancellationToken ct) =>
         TypedResults.Ok((await colleagues.All(ct)).Select(each => new Choice(each.PersonId, each.Name, each.Organisation.ShortName)).ToList());
 
-    /// <param name="field">Of the form, where a refusal is shown.</param>
+    /// <param name="field">The form field on which a refusal is shown.</param>
     public async Task<Outcome<PersonCard>> Chosen(string? personId, string field, CancellationToken ct) =>
         (await All(ct)).FirstOrDefault(each => each.PersonId == personId) is { } person
             ? person

@@ -15,7 +15,7 @@ namespace Qingjian.Staff;
 /// <summary>人 beyond name and certificate: files of officers, training and equipment.</summary>
 public static class StaffModule
 {
-    /// <summary>Registers the room.</summary>
+    /// <summary>Registers the module's services.</summary>
     public static IServiceCollection AddStaff(this IServiceCollection services)
     {
         services.AddModuleDb<StaffDb>("staff");
@@ -29,7 +29,7 @@ public static class StaffModule
         return services;
     }
 
-    /// <summary>The room's endpoints.</summary>
+    /// <summary>Maps the module's endpoints.</summary>
     public static void MapStaff(this IEndpointRouteBuilder app)
     {
         app.MapGroup("/api").MapGet("/equipment-kinds", (EquipmentLaw law) => TypedResults.Ok(law.Now.Equipment))

@@ -44,7 +44,7 @@ public static class ChineseNumber
             return text.Aggregate(0m, (sum, sign) => sum * 10 + digits.IndexOf(sign, StringComparison.Ordinal));
         return Below(text, 0, first: true);
 
-        // What is written with the places from this one down.
+        // Reads a number that is written with the given place and smaller ones.
         static decimal? Below(string text, int place, bool first)
         {
             (char Sign, decimal Size)[] places = [('亿', 100_000_000), ('万', 10_000), ('千', 1_000), ('百', 100), ('十', 10)];

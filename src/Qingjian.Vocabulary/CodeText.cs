@@ -9,7 +9,7 @@ public static partial class CodeText
     /// <summary>The code in half width and upper case without blanks and hyphens; <paramref name="changed"/> when that differs from the input.</summary>
     public static string Normalise(string? text, out bool changed) => Normalise(text, out changed, keepHyphens: false);
 
-    /// <summary>The same, where a plain hyphen may be a part of the code.</summary>
+    /// <summary>Normalises a code, optionally keeping plain hyphens where they may be part of the code.</summary>
     public static string Normalise(string? text, out bool changed, bool keepHyphens)
     {
         var built = new StringBuilder(text?.Length ?? 0);
@@ -27,7 +27,8 @@ public static partial class CodeText
 
     /// <summary>True for 9.16E+17: an office program took a long code for a number and lost its last digits.</summary>
     /// <param name="text">A cell.</param>
-    /// <param name="isCode">It is known to be a code. Else 2.4E+04 is a number as good as any, and only eleven digits or more are a code.</param>
+    /// <param name="isCode">Whether the cell is known to be a code. Otherwise 2.4E+04 may be an ordinary number, and only eleven digits or more count as a
+    /// code.</param>
     public static bool BecameNumber(string text, bool isCode) => Exponent().IsMatch(text) && (isCode || text[^2] != '0');
 
     /// <summary>The half-width form of a full-width symbol; others as they are.</summary>

@@ -5,7 +5,7 @@ public static class Compass
 {
     private static readonly string[] Words = ["北", "东北", "东", "东南", "南", "西南", "西", "西北"];
 
-    /// <summary>The word for a direction in degrees from north over east.</summary>
+    /// <summary>The word for a direction in degrees clockwise from north.</summary>
     public static string Word(double degrees) => Words[(int)Math.Round((degrees % 360 + 360) % 360 / 45) % 8];
 
     /// <summary>The degrees of one of the sixteen points as people write it: 西北风, 东北偏北, NNE. Null for other words.</summary>

@@ -16,7 +16,7 @@ public readonly record struct Coordinates(double Longitude, double Latitude)
     /// <summary>GCJ-02 (Chinese web maps) to CGCS2000, to better than 0.1 m of the published forward formula.</summary>
     public static Coordinates FromGcj02(double longitude, double latitude)
     {
-        // The forward shift has no closed inverse: go against it until the result maps back.
+        // The forward shift has no closed inverse, so the estimate is corrected repeatedly until it maps back to the input.
         var (lon, lat) = (longitude, latitude);
         for (var turn = 0; turn < 30; turn++)
         {
@@ -78,7 +78,7 @@ public readonly record struct Coordinates(double Longitude, double Latitude)
         return 2 * EarthRadius * Math.Asin(Math.Sqrt(a * a + Math.Cos(Rad(Latitude)) * Math.Cos(Rad(other.Latitude)) * b * b));
     }
 
-    /// <summary>The way to another place as it begins here, in degrees from north over east, 0 up to 360.</summary>
+    /// <summary>The initial bearing to another place, in degrees clockwise from north, 0 up to 360.</summary>
     public double DegreesTo(Coordinates other)
     {
         var (here, there, across) = (Rad(Latitude), Rad(other.Latitude), Rad(other.Longitude - Longitude));

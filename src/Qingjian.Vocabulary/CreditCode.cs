@@ -36,7 +36,7 @@ public readonly record struct CreditCode
         var strange = value.FirstOrDefault(symbol => !Symbols.Contains(symbol));
         if (strange != default)
             return Refusal.Of("credit-code-symbol", $"统一社会信用代码不使用字符“{strange}”（不含I、O、S、V、Z），请对照营业执照核对");
-        // The slip may lie in any symbol: the check symbol that would fit makes the code of somebody else, so it is never named.
+        // The mistake may be in any symbol, and the check symbol that would fit could make somebody else's code, so the message never names it.
         if (value[17] != CheckSymbol(value))
             return Refusal.Of("credit-code-check", "统一社会信用代码写错了：校验码对不上，错的可能是任何一位，请对照营业执照逐位核对");
 
@@ -48,7 +48,7 @@ public readonly record struct CreditCode
         return new CreditCodeReading(new CreditCode(value), findings);
     }
 
-    /// <summary>The same beside the number of a permit, whose code a refusal offers.</summary>
+    /// <summary>Reads a code as typed; a refusal also suggests the code contained in the given permit number.</summary>
     public static Outcome<CreditCodeReading> Read(string? typed, string? permitNo) =>
         Read(typed) is var read && !read.Try(out _, out var why) && OfPermit(permitNo) is { } offered
             ? why with
@@ -61,8 +61,8 @@ public readonly record struct CreditCode
     public static string? OfPermit(string? permitNo) =>
         CodeText.Normalise(permitNo, out _) is { Length: 22 } permit && Read(permit[..18]).Try(out _, out _) ? permit[..18] : null;
 
-    /// <summary>组织机构代码 (GB 11714) as papers before 2016 bear it, e.g. 69922961-7: its nine symbols, or null when it is none or its check symbol
-    /// is wrong.</summary>
+    /// <summary>Reads a 组织机构代码 (GB 11714) as papers before 2016 give it, e.g. 69922961-7: its nine symbols, or null when the text is not such a code or its
+    /// check symbol is wrong.</summary>
     public static string? OrganisationCodeOf(string? typed) =>
         CodeText.Normalise(typed, out _) is { Length: 9 } value && value.All(char.IsAsciiLetterOrDigit) && OrganisationCheck(value) == value[8] ? value : null;
 

@@ -5,7 +5,8 @@ namespace Qingjian.Vocabulary;
 /// <summary>Numbers of matters and papers, such as 演环信访〔2026〕12号.</summary>
 public static partial class DocumentNumber
 {
-    /// <summary>A number as people type it (brackets of any kind, without 号, full width) in its own form; what was typed where it is none.</summary>
+    /// <summary>Converts a number as people type it (brackets of any kind, without 号, full width) to its standard form; text that is not such a number is
+    /// returned as typed.</summary>
     public static string Read(string? typed)
     {
         var text = UserInput.Narrow(typed ?? "").Replace(" ", "", StringComparison.Ordinal);

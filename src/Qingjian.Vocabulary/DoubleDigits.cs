@@ -6,7 +6,7 @@ namespace Qingjian.Vocabulary;
 /// for them 0.1 is above a limit of 0.1, and 0.15 is not a half.</summary>
 public static class DoubleDigits
 {
-    /// <summary>The number to 15 significant digits, which a double always holds.</summary>
+    /// <summary>The number to 15 significant digits, which a double always represents reliably.</summary>
     /// <exception cref="OverflowException">It is not a number, or too large.</exception>
     public static decimal ToDecimal(this double number)
     {

@@ -6,8 +6,8 @@ public static class IdentityNumber
     private static readonly int[] Weights = [7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2];
     private const string Signs = "10X98765432";
 
-    /// <summary>Whether a text has the shape of a citizen's number and a wrong check sign. Numbers of other papers, such as passports, are never wrong
-    /// here.</summary>
+    /// <summary>Whether a text has the shape of a citizen's number and a wrong check sign. Numbers of other identity documents, such as passports, never count
+    /// as mistyped.</summary>
     /// <param name="text">Normalised by <see cref="CodeText"/>.</param>
     public static bool IsMistyped(string text) => HasShape(text) && !IsRight(text);
 

@@ -32,10 +32,10 @@ public readonly record struct Money(decimal Yuan) : IComparable<Money>
     /// <summary>The greater amount.</summary>
     public static Money Max(Money a, Money b) => new(Math.Max(a.Yuan, b.Yuan));
 
-    /// <summary>The amount, but not less than nothing and not more than <paramref name="max"/>.</summary>
+    /// <summary>The amount, limited to between zero and <paramref name="max"/>.</summary>
     public Money UpTo(Money max) => new(Math.Clamp(Yuan, 0, max.Yuan));
 
-    /// <summary>What is left when <paramref name="other"/> is taken away; never less than nothing.</summary>
+    /// <summary>What is left when <paramref name="other"/> is subtracted; never less than zero.</summary>
     public Money Beyond(Money other) => Max(Zero, this - other);
 
     /// <summary>Adds amounts.</summary>

@@ -6,12 +6,13 @@ namespace Qingjian.Vocabulary;
 /// <param name="Code">DOC01 … of the procedure; a word of its own for any other.</param>
 /// <param name="Name">Title as printed.</param>
 /// <param name="Numbered">Has a document number.</param>
-/// <param name="Served">Goes to the party, and so is served.</param>
-/// <param name="RequiredFields">Labels of what it must state.</param>
-/// <param name="Source">Where the requirement stands.</param>
+/// <param name="Served">The paper goes to the party, and so must be served.</param>
+/// <param name="RequiredFields">Labels of the items that the paper must state.</param>
+/// <param name="Source">The provision that contains the requirement.</param>
 public sealed record PaperKind(string Code, string Name, bool Numbered, bool Served, IReadOnlyList<string> RequiredFields, string Source)
 {
-    /// <summary>Kind word in its numbers, e.g. 罚; papers of one word share a series. Null where a numbered paper bears that of what it is about.</summary>
+    /// <summary>The word for the kind in the paper's numbers, e.g. 罚; papers with the same word share a series. Null where a numbered paper uses the number of
+    /// the matter that it is about.</summary>
     public string? NumberWord { get; init; }
 
     /// <summary>It bears the official seal of the agency.</summary>
@@ -21,7 +22,7 @@ public sealed record PaperKind(string Code, string Name, bool Numbered, bool Ser
     public string NumberTemplate { get; init; } = "";
 
     /// <summary>Writes a number of its series, e.g. 演环罚〔2026〕1号.</summary>
-    /// <param name="prefix">Of the agency, e.g. 演环.</param>
+    /// <param name="prefix">The agency's prefix, e.g. 演环.</param>
     /// <param name="division">Division code of the agency; its last four digits are {div4}.</param>
     /// <param name="year">Year of the series.</param>
     /// <param name="sequence">From 1.</param>

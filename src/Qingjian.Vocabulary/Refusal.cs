@@ -8,7 +8,7 @@ namespace Qingjian.Vocabulary;
 /// <param name="Fields">Messages per input field (camelCase name), where the fault lies in single fields.</param>
 public sealed record Refusal(string Code, string Message, IReadOnlyDictionary<string, string[]>? Fields = null)
 {
-    /// <summary>It is this person who may not, although his post may: separation of duties. The attempt stays in the audit trail.</summary>
+    /// <summary>This person is refused although his post is allowed: separation of duties. The attempt is recorded in the audit log.</summary>
     public bool OfPerson { get; init; }
 
     /// <summary>Console address of the form in which the cause is mended, where that is another page than the one that asked.</summary>

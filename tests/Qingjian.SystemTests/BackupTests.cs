@@ -12,8 +12,8 @@ using Xunit;
 
 namespace Qingjian.SystemTests;
 
-/// <summary>R23: a house is backed up while loggers send, by the command and, encrypted, by its schedule; then its disk and the first backup disk are
-/// wiped. Restored, it has all that was answered before each backup began, and lives.</summary>
+/// <summary>R23: an installation is backed up while loggers send, by the command and, encrypted, by its schedule; then its disk and the first backup disk are
+/// wiped. Restored, it has everything that was answered before each backup began, and runs.</summary>
 [Trait("run", "full")]
 public sealed class BackupTests(ITestOutputHelper output) : IDisposable
 {

@@ -18,7 +18,7 @@ public sealed class DiskFullTests(ITestOutputHelper output)
     // A write beyond the limit of the size of files fails with a signal too, which a failing disk does not send.
     private static readonly string[] DeafToTheLimit = ["sh", "-c", "trap '' XFSZ; \"$@\"; exit $?", "sh"];
 
-    /// <param name="Refusal">What an act is answered with meanwhile.</param>
+    /// <param name="Refusal">The status with which an action is answered during the trouble.</param>
     private sealed record Trouble(string Name, Action Begin, Action End, HttpStatusCode Refusal);
 
     [Fact]
@@ -111,7 +111,7 @@ public sealed class DiskFullTests(ITestOutputHelper output)
         await Patience.Until(async () => await Health(anyone) == "healthy", "health is back", () => host.Said);
     }
 
-    // The next request of each session wants to note that it was seen, and the next write of house data needs new room.
+    // The next request of each session tries to record that the session was seen, and the next write of business data needs new disk space.
     private static void LeaveNoSlack(string folder)
     {
         using var installation = new SqliteConnection($"Data Source={Path.Combine(folder, "house.db")};Pooling=False");

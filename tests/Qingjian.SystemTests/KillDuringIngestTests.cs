@@ -13,7 +13,7 @@ public sealed class KillDuringIngestTests(ITestOutputHelper output)
 {
     private const int Loggers = 8;
 
-    // Each campaign has a house of its own; a start keeps one core busy, so on a quiet machine two take no longer than one.
+    // Each campaign has an installation of its own; a start keeps one core busy, so on a quiet machine two take no longer than one.
     private static readonly int Campaigns = Campaign.Size(1, 2),
         Kills = Campaign.Size(3, 100);
 

@@ -9,8 +9,8 @@ using Xunit;
 
 namespace Qingjian.SystemTests;
 
-/// <summary>The whole house from outside: a packet over TCP becomes a verdict, an order, an answer and a clue, and a released program
-/// takes another clue to the decision, all over HTTP alone. The two concern different enterprises, and share one start of the program.</summary>
+/// <summary>The whole program from outside: a packet over TCP becomes a verdict, an order, an answer and a clue, and a released program takes another clue to
+/// the decision, all over HTTP alone. The two tests concern different enterprises, and share one start of the program.</summary>
 [Trait("run", "quick")]
 public sealed class MainLineTests(DemoCity city) : IClassFixture<DemoCity>
 {

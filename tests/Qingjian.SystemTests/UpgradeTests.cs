@@ -15,7 +15,7 @@ using Xunit;
 
 namespace Qingjian.SystemTests;
 
-/// <summary>R25: the released house is opened by this program, which is killed in the middle of its migrations, or of the move to PostgreSQL.</summary>
+/// <summary>R25: the released installation is opened by this program, which is killed in the middle of its migrations, or of the move to PostgreSQL.</summary>
 [Trait("run", "full")]
 public sealed class UpgradeTests(ITestOutputHelper output) : IDisposable
 {
@@ -93,7 +93,7 @@ public sealed class UpgradeTests(ITestOutputHelper output) : IDisposable
             await Task.Delay(random.Next(100, 400 * (kills + 1)));
             await move.Kill();
             move.Said.ShouldNotContain("无法");
-            // Its session ends a moment after it, and with that its turn.
+            // The database session ends a moment after the process, and that releases its lock.
             await using var others = new NpgsqlCommand("SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND usename = user", target);
             await Patience.Until(() => others.ExecuteScalar() is 1L, "its sessions end");
         } while (MoveMarks.IsUnderWay(target) && ++kills < Campaign.Size(1, 20));

@@ -103,7 +103,7 @@ internal sealed class Land(CrowdInstallation front, IReadOnlyList<CrowdInstallat
         return (hours, await db.Outbox.CountAsync(row => row.ToldAt == null));
     }
 
-    /// <summary>What the house has made of its packets, so that a run that did nothing cannot look cheap.</summary>
+    /// <summary>What the program has produced from its packets, so that a run that did nothing cannot look cheap.</summary>
     public async Task<(int Hours, int Orders, int Standings)> Made()
     {
         await using var scope = front.Services.GetRequiredService<IServiceScopeFactory>().AsSystem();

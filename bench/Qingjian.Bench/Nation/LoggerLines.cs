@@ -89,7 +89,7 @@ internal sealed class LoggerLines(int port, int outfalls) : IDisposable
         {
             var (order, number) = (JsonSerializer.Deserialize<Order>(text)!, Interlocked.Increment(ref orders));
             await Task.WhenAll(living);
-            // A leap of the house's clock closes them as idle.
+            // A jump of the program's clock closes the connections as idle.
             if (lines.Count == 0 || lines.Exists(line => line.Link.IsClosed))
             {
                 foreach (var line in lines)

@@ -38,7 +38,7 @@ internal sealed class NationBench(Ground ground, Land land, LoggerLines loggers,
             {
                 var (name, seconds) = await Measure(store, size, 0);
                 Put(name, size, seconds / size);
-                // An empty house has a cost too, so the share that a machine holds is reckoned from what an outfall adds.
+                // An empty installation has a cost too, so the share that a machine can hold is calculated from what each outfall adds.
                 if (less.Size > 0 && (seconds - less.Seconds) / (size - less.Size) is > 0 and var each)
                 {
                     Put($"{name}, each further one", size, each);

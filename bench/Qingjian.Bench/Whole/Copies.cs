@@ -9,7 +9,7 @@ namespace Qingjian.Bench.Whole;
 /// <param name="Differs">SQL for a column, given its name and whether it is text; null where it stays.</param>
 internal sealed record Series(IEnumerable<string> Batches, Func<string, bool, string?> Differs);
 
-/// <summary>Copies rows of the house within their table, by SQL that both engines understand.</summary>
+/// <summary>Copies rows of the main database within their table, by SQL that both engines understand.</summary>
 internal sealed class Copies(DbConnection db)
 {
     private readonly List<string> dropped = [];

@@ -26,7 +26,7 @@ internal sealed class Crowd
     private readonly ConcurrentBag<Visit> clueLists = [];
     private readonly List<(string Id, string County, double At)> acts = [];
 
-    // The first page of each list in each area, from which people open single things.
+    // The first page of each list in each area, from which people open single entities.
     private readonly Dictionary<(string Area, string List), string[]> entities = [];
     private int signals;
 
@@ -111,7 +111,7 @@ internal sealed class Crowd
         requests.Clear();
     }
 
-    // Where an area has no such thing, its people stay at the workbench.
+    // Where an area has no such entity, its people stay at the workbench.
     private Visit Open(Person person, Page page, Random random) =>
         (page.From is null ? Searched : entities[(person.Area, page.From)]) is { Length: > 0 } some
             ? new(person, page, some[random.Next(some.Length)], Now)

@@ -9,7 +9,7 @@ internal static class CrowdPages
     /// <summary>Questions that are asked together, and again so many milliseconds after a signal of one of the topics.</summary>
     internal sealed record Part(string[] Paths, string[] Topics, int Within = 500);
 
-    /// <param name="From">The list from which the page of one thing is opened.</param>
+    /// <param name="From">The list from which an entity's page is opened.</param>
     internal sealed record Page(string Name, Part[] Parts, string? From = null);
 
     private static readonly DateOnly Today = Place.Today;

@@ -11,8 +11,8 @@ using Link = Qingjian.Simulator.Loggers.Link;
 
 namespace Qingjian.Bench.Whole;
 
-/// <summary>A day without a restart, on a clock that leaps an hour at a time: each logger sends the hour's packets, each recurring work runs, and some pages
-/// are asked. Afterwards the house is ahead of its clock.</summary>
+/// <summary>A day without a restart, on a clock that jumps an hour at a time: each logger sends the hour's packets, each recurring job runs, and some pages are
+/// requested. Afterwards the installation's data are ahead of its clock.</summary>
 internal static class Day
 {
     private static readonly string[] Asked = ["/api/inbox", "/api/overview/today", "/api/readings/latest", "/api/orders", "/api/cases", "/api/sources"];
@@ -73,7 +73,7 @@ internal static class Day
     }
 
     /// <summary>Runs every recurring work once, and answers the seconds that it took.</summary>
-    /// <param name="installation">The house.</param>
+    /// <param name="installation">The installation.</param>
     /// <param name="longest">The longest run of each so far.</param>
     /// <param name="queries">Is told which work asks.</param>
     public static async Task<double> RunJobs(CrowdInstallation installation, Dictionary<string, (double Seconds, long Queries)> longest, Queries? queries = null)

@@ -4,7 +4,7 @@ using static Qingjian.Bench.Whole.Copies;
 
 namespace Qingjian.Bench.Whole;
 
-/// <summary>Grows the sown house while it does not run: its sources to 70,000, its week to ten years, its matters to 200,000 of a kind.</summary>
+/// <summary>Enlarges the seeded installation while it is stopped: its sources to 70,000, its week to ten years, its matters to 200,000 of each kind.</summary>
 internal static class Growth
 {
     private const int Sources = 70_000;
@@ -31,7 +31,7 @@ internal static class Growth
         await new PastMatters(copies, 200_000 * percent / 100).Grow(seed);
         await PastFiles.Grow(copies, place.Folder, 1_000_000 * percent / 100);
         await copies.MakeIndexes();
-        // The copies are neither in the evidence log nor in its batches of the audit trail, and are not to enter now.
+        // The copies are neither in the evidence log nor in its batches of the audit log, and must not enter them now.
         await copies.Run(
             "INSERT INTO platform_audit_batch SELECT position, '', 0, '' FROM platform_audit WHERE position > (SELECT max(position) - 10000 FROM platform_audit) "
                 + "AND position NOT IN (SELECT row_position FROM platform_audit_batch)"

@@ -5,7 +5,7 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Bench.Whole;
 
-/// <summary>Files of a few bytes, each on the disk and in the house's table: their number is what is measured.</summary>
+/// <summary>Files of a few bytes, each on the disk and in the main database: their number is what is measured.</summary>
 internal static class PastFiles
 {
     public static async Task Grow(Copies copies, string folder, int count)

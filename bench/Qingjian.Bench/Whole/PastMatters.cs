@@ -36,7 +36,7 @@ internal sealed class PastMatters(Copies copies, int count)
             await Traces($"'{seed.Visit}', '{await Id("matters_inspection", $"task_id = '{seed.Visit}'")}', '{complaint}'", series, old);
         }
 
-        // Ids are random in life; a prime scatters these as well.
+        // Real ids are random; a prime scatters these ids as well.
         Series Between(int oldest, int latest) =>
             new(
                 Enumerable

@@ -3,7 +3,8 @@ using static Qingjian.Bench.Whole.Copies;
 
 namespace Qingjian.Bench.Whole;
 
-/// <summary>What the house made of the demo city's last week, for every copy of the city and every week before. What is older has been dealt with.</summary>
+/// <summary>What the program produced from the demo city's last week, repeated for every copy of the city and every earlier week. Older rows have been dealt
+/// with.</summary>
 internal sealed class PastMonitoring(Copies copies, DateOnly today, int weeks)
 {
     private readonly Series cities = Growth.Cities(Place.Cities);

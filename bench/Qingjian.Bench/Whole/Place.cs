@@ -7,18 +7,19 @@ using Qingjian.Vocabulary;
 
 namespace Qingjian.Bench.Whole;
 
-/// <summary>Where the whole house is kept.</summary>
+/// <summary>Where the full-size installation is stored.</summary>
 /// <param name="Folder">Its data folder.</param>
 /// <param name="Postgres">Connection to its database; null for SQLite.</param>
 internal sealed record Place(string Folder, string? Postgres)
 {
-    /// <summary>The loggers of the demo city stand so many times in the house.</summary>
+    /// <summary>How many times the installation contains the loggers of the demo city.</summary>
     public const int Cities = 8;
 
     /// <summary>The matters were handled by so many people, <c>person0</c> and on.</summary>
     public const int People = 300;
 
-    /// <summary>Every house is sown on the morning of this working day, so that runs compare and the pages about this year have much to read.</summary>
+    /// <summary>Every installation is seeded on the morning of this working day, so that runs are comparable and the pages about this year have much to
+    /// read.</summary>
     public static DateOnly Today => new(2026, 12, 22);
 
     public static List<Plant> DemoPlants => CityPlants.Read(Path.Combine(AppContext.BaseDirectory, "demo", "city.json"));
@@ -30,7 +31,7 @@ internal sealed record Place(string Folder, string? Postgres)
         from city in Enumerable.Range(0, Cities)
         select (city == 0 ? each.plant : each.plant with { Mn = $"A{city}{each.plant.Mn[2..]}" }, each.place);
 
-    /// <summary>Resident memory of this process, which is house and driver together, and what of it is living objects.</summary>
+    /// <summary>Resident memory of this process, which holds both the program and the benchmark driver, and how much of it is live objects.</summary>
     public static string Memory
     {
         get
@@ -40,7 +41,7 @@ internal sealed record Place(string Folder, string? Postgres)
         }
     }
 
-    /// <summary>The time of the house, which goes on between the stages.</summary>
+    /// <summary>The installation's time, which continues from one stage to the next.</summary>
     public ShiftedClock Clock()
     {
         var kept = Path.Combine(Directory.CreateDirectory(Folder).FullName, "clock.json");

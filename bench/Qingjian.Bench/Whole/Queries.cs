@@ -7,7 +7,7 @@ using Microsoft.EntityFrameworkCore.Diagnostics;
 
 namespace Qingjian.Bench.Whole;
 
-/// <summary>Counts the queries to the house's database, and writes each slow one with its values into <c>slow.sql</c> of the folder.</summary>
+/// <summary>Counts the queries to the main database, and writes each slow one with its values into <c>slow.sql</c> in the folder.</summary>
 internal sealed class Queries : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>, IDisposable
 {
     private static readonly TimeSpan Slow = TimeSpan.FromMilliseconds(100);

@@ -36,7 +36,7 @@ internal sealed class Sweep(List<HttpClient> people, HttpClient county, Queries 
 
     private sealed record Timed(string Path, double P95, long Queries);
 
-    /// <param name="place">The house.</param>
+    /// <param name="place">The installation.</param>
     /// <param name="only">A regular expression for the routes.</param>
     /// <param name="exports">The routes that answer with all rows of a list, once each, instead of the others.</param>
     public static async Task Run(Place place, string only, bool exports)

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Qingjian.Bench.Whole;
 
-/// <summary>One house of the whole size, kept in a folder: sown by playing the demo city, grown by copies, then asked.</summary>
+/// <summary>One full-size installation, stored in a folder: seeded by playing the demo city, enlarged by copies, then queried.</summary>
 internal static class WholeBench
 {
     public const string Usage = "whole sow|grow|ask|exports|crowd|day FOLDER [percent of the size | routes | minutes | hours] (QINGJIAN_POSTGRES: connection)";

@@ -5,7 +5,7 @@ using Qingjian.Ambient.Appraisal.Scores;
 
 namespace Qingjian.Ambient.Appraisal;
 
-/// <summary>监测绩效评估: plans, blind samples and audits, and the score sheet that is made of them.</summary>
+/// <summary>监测绩效评估: plans, blind samples and audits, and the score sheet calculated from them.</summary>
 internal static class AppraisalModule
 {
     public static IServiceCollection AddAppraisal(this IServiceCollection services) =>

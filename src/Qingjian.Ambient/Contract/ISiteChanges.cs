@@ -1,18 +1,18 @@
 namespace Qingjian.Ambient.Contract;
 
-/// <summary>The periods of sites in the order in which their values came or were changed. Scoped to the caller of the present scope.</summary>
+/// <summary>The periods of sites, in the order in which their values arrived or changed. Limited to what the current caller may see.</summary>
 public interface ISiteChanges
 {
-    /// <summary>Position of the newest change of the house; no lower one comes after it.</summary>
+    /// <summary>Position of the installation's newest change; no lower position is added after it.</summary>
     Task<long> Last(CancellationToken ct);
 
-    /// <summary>The changes behind one position and up to another, each with what its period holds now.</summary>
+    /// <summary>Lists the changes after one position and up to another, each with the current values of its period.</summary>
     Task<IReadOnlyList<SiteValuesChanged>> Between(long after, long last, CancellationToken ct);
 }
 
-/// <summary>A period of a site that came or was changed.</summary>
+/// <summary>A period of a site whose values arrived or changed.</summary>
 /// <param name="SiteId">The site.</param>
-/// <param name="Period">Which values.</param>
+/// <param name="Period">Whether these are hourly values or a manual sample.</param>
 /// <param name="Time">Start of the period, Beijing time.</param>
-/// <param name="Values">All that is valid now, by code of the factor. What is missing does not count, even if it did before.</param>
+/// <param name="Values">All currently valid values, by factor code. A factor that is missing has no valid value, even if it had one before.</param>
 public sealed record SiteValuesChanged(string SiteId, SitePeriod Period, DateTimeOffset Time, IReadOnlyDictionary<string, decimal> Values);

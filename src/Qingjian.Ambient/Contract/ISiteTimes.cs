@@ -1,9 +1,10 @@
 namespace Qingjian.Ambient.Contract;
 
-/// <summary>When a site has sent something: for reading its values from <see cref="ISites"/> page by page. Scoped to the caller of the present scope.</summary>
+/// <summary>The times for which a site has values, used to read the values from <see cref="ISites"/> page by page. Limited to what the current caller may
+/// see.</summary>
 public interface ISiteTimes
 {
-    /// <summary>The oldest or the newest few starts of periods from one instant until before another, in that order.</summary>
+    /// <summary>Lists the oldest or the newest period starts in a time range whose end is exclusive, oldest or newest first as requested.</summary>
     Task<IReadOnlyList<DateTimeOffset>> Take(
         string siteId,
         SitePeriod period,

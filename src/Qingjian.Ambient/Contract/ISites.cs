@@ -9,9 +9,9 @@ public interface ISites
     /// <summary>One site, or null.</summary>
     Task<AmbientSite?> Find(string id, CancellationToken ct);
 
-    /// <summary>Valid values of some sites, by site and time. A period without a value is missing, never nought.</summary>
-    /// <param name="siteIds">Unknown and foreign ones are left out.</param>
-    /// <param name="period">Which values.</param>
+    /// <summary>Valid values of some sites, by site and time. A period without a value is omitted, never returned as zero.</summary>
+    /// <param name="siteIds">Sites that are unknown or outside the caller's scope are left out.</param>
+    /// <param name="period">Whether to read hourly values or manual samples.</param>
     /// <param name="from">First start of a period, inclusive.</param>
     /// <param name="until">Exclusive.</param>
     /// <param name="ct">Cancels.</param>
@@ -23,7 +23,7 @@ public interface ISites
         CancellationToken ct
     );
 
-    /// <summary>What sites of a kind measure, with the unit in which the house keeps it.</summary>
+    /// <summary>What sites of a kind measure, with the unit in which each factor is stored.</summary>
     IReadOnlyList<SiteFactor> FactorsOf(SiteKind kind);
 }
 
@@ -63,7 +63,7 @@ public enum SiteKind
     Hydrocarbons,
 }
 
-/// <summary>事权: the level that answers for a site.</summary>
+/// <summary>事权: the level of government that is responsible for a site.</summary>
 public enum SiteLevel
 {
     /// <summary>国控.</summary>
@@ -110,7 +110,7 @@ public enum SiteZone
     [Label("4b类区")]
     Railside,
 
-    /// <summary>Farmland under water.</summary>
+    /// <summary>Paddy fields.</summary>
     [Label("水田")]
     Paddy,
 
@@ -131,29 +131,29 @@ public enum SiteZone
     OtherLand,
 }
 
-/// <summary>What a value stands for.</summary>
+/// <summary>The kind of period that a value covers.</summary>
 public enum SitePeriod
 {
-    /// <summary>The hour that begins at its time; of water, the analysis of that hour.</summary>
+    /// <summary>The hour that begins at the value's time. For water, the analysis made in that hour.</summary>
     [Label("小时值")]
     Hour,
 
-    /// <summary>A sample taken by hand at its time.</summary>
+    /// <summary>A sample taken by hand at the value's time.</summary>
     [Label("手工采样")]
     Sample,
 }
 
-/// <summary>A site as other rooms see it.</summary>
+/// <summary>A site as other modules see it.</summary>
 /// <param name="Id">Object id.</param>
-/// <param name="Code">站点编码, unique in the house.</param>
+/// <param name="Code">站点编码, unique in the installation.</param>
 /// <param name="Name">Name.</param>
 /// <param name="Kind">What it measures.</param>
-/// <param name="Level">Who answers for it.</param>
+/// <param name="Level">The level of government that is responsible for the site.</param>
 /// <param name="Division">Code of the division that it lies in.</param>
 /// <param name="Longitude">Degrees CGCS2000.</param>
 /// <param name="Latitude">Degrees CGCS2000.</param>
 /// <param name="Department">Who measures, e.g. 生态环境, 水利.</param>
-/// <param name="Lake">Of water: in a lake or reservoir, which has its own limits of phosphorus.</param>
+/// <param name="Lake">Whether a water site is in a lake or reservoir, where different phosphorus limits apply.</param>
 /// <param name="Closed">No longer measured.</param>
 public sealed record AmbientSite(
     string Id,
@@ -169,13 +169,13 @@ public sealed record AmbientSite(
     bool Closed
 )
 {
-    /// <summary>How it measures, in people's words; may be empty.</summary>
+    /// <summary>The measuring method as free text; may be empty.</summary>
     public string Method { get; init; } = "";
 
-    /// <summary>Of noise and soil: what chooses its limits; null while nobody has said.</summary>
+    /// <summary>For noise and soil sites, the zone or land use that selects the limits. Null until it is registered.</summary>
     public SiteZone? Zone { get; init; }
 
-    /// <summary>For which evaluation it counts today; null unless it is a site of air or surface water of the bureau's own department.</summary>
+    /// <summary>The evaluation for which the site counts today. Null unless it is an air or surface water site of the bureau's own department.</summary>
     public SitePurpose? Purpose { get; init; }
 
     internal PurposeHistory Purposes { get; init; } = new(null, []);
@@ -188,7 +188,7 @@ public sealed record AmbientSite(
 public sealed record SiteReading(string SiteId, DateTimeOffset At, IReadOnlyDictionary<string, decimal> Values);
 
 /// <summary>Something that sites measure.</summary>
-/// <param name="Code">That of HJ 212 where it has one.</param>
+/// <param name="Code">The HJ 212 code, if the factor has one.</param>
 /// <param name="Name">Chinese.</param>
 /// <param name="Unit">E.g. μg/m³.</param>
 /// <param name="Decimals">Decimals shown.</param>

@@ -32,26 +32,27 @@ public enum SitePurpose
     None,
 }
 
-/// <summary>What somebody said of the purpose of a site.</summary>
-/// <param name="From">Its first day; null for all time.</param>
-/// <param name="Withdrawn">Who withdrew it, when and why; null while it stands.</param>
+/// <summary>One recorded decision on the purpose of a site.</summary>
+/// <param name="From">The first day on which the entry applies; null if it applies from the beginning.</param>
+/// <param name="Withdrawn">Who withdrew the entry, when and why; null if it has not been withdrawn.</param>
 internal sealed record PurposeEntry(SitePurpose Purpose, DateOnly? From, string Basis, string By, DateTimeOffset At, string? Withdrawn = null);
 
 /// <summary>The one place that decides for which area a site counts on a day.</summary>
-/// <param name="Presumed">Holds where no entry does; null for a site that is never evaluated for an area, such as that of another department.</param>
+/// <param name="Presumed">The default purpose when no entry applies. Null for a site that is never evaluated for an area, such as another department's
+/// site.</param>
 /// <param name="Entries">In the order in which they were made.</param>
 internal sealed record PurposeHistory(SitePurpose? Presumed, IReadOnlyList<PurposeEntry> Entries)
 {
-    /// <summary>Of two entries with the same first day, the later one holds.</summary>
+    /// <summary>Finds the entry in force on a day. Of two entries with the same first day, the later one wins.</summary>
     public PurposeEntry? EntryOn(DateOnly day) =>
         Entries.Where(entry => entry.Withdrawn is null && !(entry.From > day)).OrderBy(entry => entry.From).LastOrDefault();
 
     public SitePurpose? On(DateOnly day) => Presumed is null ? null : EntryOn(day)?.Purpose ?? Presumed;
 
-    /// <summary>Whether it counts for its county at least.</summary>
+    /// <summary>Whether the site counts at least for its county on the day.</summary>
     public bool Counts(DateOnly day) => On(day) is SitePurpose.City or SitePurpose.County;
 
-    /// <summary>Whether it does so on any day from the first to the last.</summary>
+    /// <summary>Whether the site counts at least for its county on any day from the first to the last.</summary>
     public bool Counts(DateOnly first, DateOnly last) =>
         Counts(first) || Entries.Any(entry => entry.From is { } day && day > first && day <= last && Counts(day));
 

@@ -3,10 +3,10 @@ using Qingjian.Ambient.Sites;
 
 namespace Qingjian.Ambient.Elements;
 
-/// <summary>Greenhouse gases and hydrocarbons have no standard of quality: their means and their course, and no grade.</summary>
+/// <summary>Greenhouse gases and hydrocarbons have no quality standard, so the assessment gives means and daily curves but no grade.</summary>
 internal static class AssessGases
 {
-    // The codes of HJ 212 for the weather.
+    // The prefix of the HJ 212 codes for weather factors.
     private const string Weather = "a01";
 
     public static SiteAssessment Of(AmbientSite site, IReadOnlyList<SiteReading> readings, SiteLaw.Network network)

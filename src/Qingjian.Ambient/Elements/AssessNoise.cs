@@ -4,7 +4,7 @@ using Qingjian.Ambient.Standards;
 
 namespace Qingjian.Ambient.Elements;
 
-/// <summary>Each day and each night of a site against the limits of its zone.</summary>
+/// <summary>Compares each daytime and each night at a site with the noise limits of its zone.</summary>
 internal sealed class AssessNoise(ElementLaw law)
 {
     private const string Level = "Leq",
@@ -14,7 +14,8 @@ internal sealed class AssessNoise(ElementLaw law)
     private sealed record Stretch(DateOnly Day, bool Night, decimal Leq, decimal? Limit, bool Burst);
 
     /// <param name="readings">Up to the end of the last night.</param>
-    /// <param name="period">Hours must fill most of a day or night; measurements by hand stand for theirs.</param>
+    /// <param name="period">Hourly values must cover most of a daytime or night. Manual measurements represent the whole daytime or night in which they were
+    /// taken.</param>
     public SiteAssessment Of(AmbientSite site, IEnumerable<SiteReading> readings, SitePeriod period, DaySpan days)
     {
         List<Stretch> stretches =

@@ -4,7 +4,7 @@ using Qingjian.Ambient.Standards;
 
 namespace Qingjian.Ambient.Elements;
 
-/// <summary>Groundwater, soil and ecology: the last sampling day of a site, by the standard of that day.</summary>
+/// <summary>Assesses groundwater, soil and ecology: a site's last sampling day, by the standard in force on that day.</summary>
 internal sealed class AssessSamples(ElementLaw law, SiteLaw factors)
 {
     public SiteAssessment Of(AmbientSite site, IReadOnlyList<SiteReading> readings)

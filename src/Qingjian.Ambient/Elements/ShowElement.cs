@@ -4,14 +4,14 @@ using Qingjian.Ambient.Standards;
 
 namespace Qingjian.Ambient.Elements;
 
-/// <summary>The bureau's own sites of one element over some days.</summary>
+/// <summary>Assesses the bureau's own sites of one environmental element over a range of days.</summary>
 internal static class ShowElement
 {
     private const int UsualDays = 30;
 
     internal sealed record Asked(Word<SiteKind>? Kind = null, string? Division = null, DateOnly? From = null, DateOnly? To = null);
 
-    /// <param name="Grades">From the best; none where there is no standard.</param>
+    /// <param name="Grades">Best first; empty if there is no standard.</param>
     internal sealed record Board(
         SiteKind Kind,
         DateOnly From,
@@ -66,7 +66,7 @@ internal static class ShowElement
         var rules = found.Select(each => law.RuleOf(each.Site, each.On ?? days.To)).OfType<ElementLaw.Rule>().Distinct();
         return new Board(kind, days.From, days.To, [.. rules], GradesOf(kind, law, days.To), found);
 
-        // The last night ends on the next day. Where samples are the rule, hours are looked for in the last days alone.
+        // The last night ends on the following day. For elements that are normally sampled by hand, hourly values are read only for the last days of the range.
         Task<IReadOnlyList<SiteReading>> Read(AmbientSite site, SitePeriod period) =>
             sites.Readings(
                 [site.Id],

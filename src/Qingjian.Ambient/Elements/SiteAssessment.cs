@@ -3,14 +3,14 @@ using Qingjian.Ambient.Standards;
 
 namespace Qingjian.Ambient.Elements;
 
-/// <summary>How one site stands.</summary>
-/// <param name="Says">What was found, or why nothing can be said.</param>
+/// <summary>The assessment result of one site.</summary>
+/// <param name="Says">The result in words, or the reason why the site cannot be assessed.</param>
 internal sealed record SiteAssessment(AmbientSite Site, string Says)
 {
     /// <summary>Null without data, and without a standard.</summary>
     public ElementLaw.Grade? Grade { get; init; }
 
-    /// <summary>Whether its grade is no cause for concern.</summary>
+    /// <summary>Whether the grade is acceptable.</summary>
     public bool Good { get; init; }
 
     /// <summary>The day of the sample that was judged, or the last with a value.</summary>
@@ -18,17 +18,17 @@ internal sealed record SiteAssessment(AmbientSite Site, string Says)
     public IReadOnlyList<Part> Parts { get; init; } = [];
     public IReadOnlyList<Curve> Curves { get; init; } = [];
 
-    /// <summary>A figure of it.</summary>
+    /// <summary>One figure of the assessment.</summary>
     internal sealed record Part(string Name, string Unit, decimal Value)
     {
-        /// <summary>In words; empty where it has none.</summary>
+        /// <summary>The limit as text; empty if there is no limit.</summary>
         public string Limit { get; init; } = "";
 
-        /// <summary>The value over its limit, where that says something.</summary>
+        /// <summary>The value divided by its limit, where that ratio is meaningful.</summary>
         public decimal? Share { get; init; }
         public ElementLaw.Grade? Grade { get; init; }
 
-        /// <summary>Of noise: the days or nights that met the limit, of those that were <see cref="Judged"/>.</summary>
+        /// <summary>For noise: how many days or nights met the limit, out of those counted in <see cref="Judged"/>.</summary>
         public int Met { get; init; }
         public int Judged { get; init; }
     }

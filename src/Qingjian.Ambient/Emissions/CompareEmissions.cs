@@ -23,8 +23,8 @@ internal sealed class CompareEmissions(
     /// <param name="Industry">大类 of GB/T 4754, two digits.</param>
     internal sealed record Asked(string? Division = null, int? Year = null, string? Pairing = null, string? Industry = null);
 
-    /// <param name="Days">With amounts.</param>
-    /// <param name="Outlets">Most that had an amount on one day.</param>
+    /// <param name="Days">The number of days with emitted amounts.</param>
+    /// <param name="Outlets">The highest number of outlets that had an amount on any one day.</param>
     /// <param name="Values">Means at the sites, by code.</param>
     internal sealed record Month(
         string Period,
@@ -35,10 +35,10 @@ internal sealed class CompareEmissions(
         IReadOnlyDictionary<string, decimal> Values
     );
 
-    /// <param name="Months">Tonnes; null without amounts.</param>
+    /// <param name="Months">Tonnes per month; null for a month without amounts.</param>
     internal sealed record Line(string Key, string Name, IReadOnlyList<decimal?> Months, decimal Tonnes);
 
-    /// <param name="Weather">Or flow and warmth of the water; the first is what thins most.</param>
+    /// <param name="Weather">The weather factors or, for water, flow and temperature. The first has the strongest diluting effect.</param>
     internal sealed record Answer(
         string Area,
         EmissionPairing Pairing,
@@ -96,7 +96,7 @@ internal sealed class CompareEmissions(
             Lines(sum => sum.Division[..6], areas.NameOf),
             industries,
             Lines(sum => sum.EnterpriseId, id => firms.GetValueOrDefault(id)?.Name ?? "已注销的企业"),
-            // Months differ in their days with amounts, so it is the mean of a day that is compared.
+            // Months differ in their number of days with amounts, so the daily mean is compared.
             Relations(months.ConvertAll(month => With(month.Values, month.Days == 0 ? null : month.Tonnes / month.Days))),
             Relations(measured.ConvertAll(day => With(day.Values, byDay.TryGetValue(day.Day, out var kilograms) ? kilograms : null)))
         );

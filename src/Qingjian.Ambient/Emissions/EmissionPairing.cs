@@ -2,7 +2,7 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Emissions;
 
-/// <summary>What is emitted, and the concentration that it is held against.</summary>
+/// <summary>Pairs an emitted pollutant with the ambient concentration that it is compared with.</summary>
 /// <param name="Emitted">HJ 212 code at the outlets.</param>
 /// <param name="Measured">Code at the sites.</param>
 internal sealed record EmissionPairing(string Key, string Name, string Emitted, SiteKind Kind, string Measured)

@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Emissions;
 
-/// <summary>Emission and quality together.</summary>
+/// <summary>Registers the comparison of emissions with environmental quality.</summary>
 internal static class EmissionsModule
 {
     public static IServiceCollection AddEmissions(this IServiceCollection services) => services.AddScoped<CompareEmissions>();

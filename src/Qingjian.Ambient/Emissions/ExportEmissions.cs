@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Emissions;
 
-/// <summary>The months of emissions and quality as a file, in all three groupings.</summary>
+/// <summary>Exports the monthly emissions and quality as a file, by industry, county and enterprise.</summary>
 internal static class ExportEmissions
 {
     private sealed record Row(string Group, string Name, IReadOnlyList<decimal?> Months, decimal? Sum = null);

@@ -3,16 +3,16 @@ using MathNet.Numerics.Statistics;
 namespace Qingjian.Ambient.Emissions;
 
 /// <summary>Whether two series rise and fall together: Spearman's coefficient, with its interval of 95 % by Fisher's z.</summary>
-/// <param name="Name">What the concentration is held against.</param>
-/// <param name="Points">Days or months that have both.</param>
+/// <param name="Name">The series that the concentration is compared with.</param>
+/// <param name="Points">The number of days or months that have values in both series.</param>
 /// <param name="Coefficient">Null with too few points, and for a series that never changes.</param>
-/// <param name="Say">What may be read from it.</param>
+/// <param name="Say">The interpretation, in words.</param>
 internal sealed record RankRelation(string Name, int Points, double? Coefficient, double? Low, double? High, string Say)
 {
     private const int Min = 8;
 
-    /// <param name="name">What the second of each point is.</param>
-    /// <param name="points">In the order of time. With a third value each, what both owe to that is taken out.</param>
+    /// <param name="name">The name of the second value of each point.</param>
+    /// <param name="points">In time order. If each point has a third value, its effect is removed from both series.</param>
     public static RankRelation Of(string name, IReadOnlyList<double[]> points)
     {
         if (points.Count < Min)
@@ -22,7 +22,7 @@ internal sealed record RankRelation(string Name, int Points, double? Coefficient
         if (!(one.StandardDeviation() > 1e-6 && other.StandardDeviation() > 1e-6))
             return new(name, points.Count, null, null, null, "数值没有自己的变化，无从比较");
         var coefficient = Correlation.Pearson(one, other);
-        // One day is much like the day before, so there are fewer independent points than days (Bartlett).
+        // Consecutive days are autocorrelated, so there are fewer independent points than days (Bartlett).
         var alike = Math.Clamp(Memory(one) * Memory(other), 0, 1);
         var free = points.Count * (1 - alike) / (1 + alike) - 1 - ranks.Count;
         var (middle, reach) = (Math.Atanh(Math.Clamp(coefficient, -0.999, 0.999)), free > 0 ? 1.96 * Math.Sqrt(1.06 / free) : double.PositiveInfinity);

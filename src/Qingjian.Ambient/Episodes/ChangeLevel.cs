@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Episodes;
 
-/// <summary>From now on another level holds: the orders of the one before end, and those of the new one begin.</summary>
+/// <summary>Changes an episode's level from now on: the orders of the previous level end, and those of the new level begin.</summary>
 /// <param name="direction">1 upward, -1 downward.</param>
 internal abstract class ChangeLevel(Staging staging, int direction, string word) : EntityAction<Episode, ChangeLevel.Request>
 {

@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Episodes;
 
-/// <summary>解除: its orders and its alert end with it.</summary>
+/// <summary>解除: ends the episode together with its orders and its alert.</summary>
 internal sealed class EndEpisode : EntityAction<Episode, ReasonRequest>
 {
     public override Task<Refusal?> Execute(Episode entity, ReasonRequest request, UnitOfWork work)

@@ -18,10 +18,10 @@ internal enum EpisodeState
     Dropped,
 }
 
-/// <summary>重污染天气应急 of one area. The areas below it watch.</summary>
+/// <summary>重污染天气应急 of one area. The areas below it can read the episode.</summary>
 internal sealed class Episode : IStateful<EpisodeState>, INumbered, IShared
 {
-    /// <summary>Set by this project, against a slip in a date.</summary>
+    /// <summary>A limit chosen by this project to catch a mistyped date.</summary>
     public const int LongestDays = 30;
 
     /// <summary>Kind of the message to an enterprise that has an order to sign for.</summary>
@@ -33,14 +33,14 @@ internal sealed class Episode : IStateful<EpisodeState>, INumbered, IShared
     public required string Guests { get; init; }
     public required string AreaName { get; init; }
 
-    /// <summary>The one proposed, then the latest.</summary>
+    /// <summary>The proposed level at first, and later the most recent level.</summary>
     public ControlLevel Level { get; set; }
     public DateTimeOffset FromAt { get; set; }
 
-    /// <summary>When it ends unless it is extended, or when it ended.</summary>
+    /// <summary>When the episode will end unless it is extended, or when it ended.</summary>
     public DateTimeOffset UntilAt { get; set; }
 
-    /// <summary>补录: it was announced outside the house, so it binds from its own beginning and not only from its approval here.</summary>
+    /// <summary>补录: the episode was announced outside this program, so it is binding from its own start time rather than from its approval here.</summary>
     public bool Recorded { get; init; }
 
     [FormField("会商意见", MaxLength = 1000)]
@@ -82,16 +82,16 @@ internal sealed class Episode : IStateful<EpisodeState>, INumbered, IShared
             }
         );
 
-    /// <summary>The present level ends then, and with it the episode unless another follows.</summary>
+    /// <summary>Sets the end of the current level, which is also the end of the episode unless another level follows.</summary>
     public void HoldUntil(DateTimeOffset until) => (UntilAt, Stages) = (until, [.. Stages.SkipLast(1), Stages[^1] with { To = until }]);
 
-    /// <summary>The instant nearest to this one in the time of the present level.</summary>
+    /// <summary>Clamps an instant to the time span of the current level.</summary>
     public DateTimeOffset Within(DateTimeOffset at) =>
         at < Stages[^1].From ? Stages[^1].From
         : at > UntilAt ? UntilAt
         : at;
 
-    /// <summary>Each enterprise that the present level binds gets a message, as it does of a supervision order.</summary>
+    /// <summary>Sends a message to each enterprise that the current level binds, as for a supervision order.</summary>
     public void TellBound(UnitOfWork work)
     {
         foreach (var order in Stages[^1].Cuts.Select(cut => cut.Order))
@@ -104,7 +104,7 @@ internal sealed class Episode : IStateful<EpisodeState>, INumbered, IShared
             );
     }
 
-    /// <summary>What the orders and the alert follow.</summary>
+    /// <summary>Builds the event from which the orders and the alert are updated.</summary>
     public PollutionWarningChanged Changed(UnitOfWork work, bool over = false) =>
         new(
             Id,
@@ -123,5 +123,5 @@ internal sealed class Episode : IStateful<EpisodeState>, INumbered, IShared
 /// <summary>One level of an episode, with the plan as it stood when the level was decided.</summary>
 internal sealed record EpisodeStage(string Id, ControlLevel Level, DateTimeOffset From, DateTimeOffset To, IReadOnlyList<EpisodeCut> Cuts);
 
-/// <param name="Saves">In a day, by the plan.</param>
+/// <param name="Saves">The emissions saved per day, according to the plan.</param>
 internal sealed record EpisodeCut(OrderedCut Order, AirMasses Saves);

@@ -5,7 +5,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Ambient.Episodes;
 
-/// <summary>重污染天气应急: the plan, the episodes, and what the public is told of them and of the forecasts.</summary>
+/// <summary>重污染天气应急: the plan, the episodes, and the public information about episodes and forecasts.</summary>
 internal static class EpisodesModule
 {
     public static IServiceCollection AddEpisodes(this IServiceCollection services) =>
@@ -26,7 +26,7 @@ internal static class EpisodesModule
 
     public static void MapEpisodes(this ModelBuilder model)
     {
-        // It names an enterprise, and would be taken for a row of its own.
+        // OrderedCut refers to an enterprise and would otherwise be mapped as an entity of its own.
         model.Ignore<OrderedCut>();
         model.Entity<Episode>().Property(episode => episode.Stages).AsJson();
         model.Entity<EmissionCut>().Property(cut => cut.Daily).AsJson();

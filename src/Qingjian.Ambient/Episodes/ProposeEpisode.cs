@@ -38,13 +38,13 @@ internal static class ProposeEpisode
             return Refusal.OfField("episode-area", "division", "请选择本辖区内的地区。");
         var day = BeijingTime.DayOf(request.FromAt < db.Now ? request.FromAt : db.Now);
         var official = (await outlook.From(day, db.Now, ct))[area.Code].ToList();
-        // Pollution that is forecast for the days after the proposed end is no ground.
+        // Pollution forecast for days after the proposed end does not justify the warning.
         var meant = official.FindAll(each => BeijingTime.StartOf(each.Day) < request.UntilAt);
         var suggested = grading.Level(meant, day);
         if ((request.Level ?? suggested) is not { } level || !Enum.IsDefined(level))
             return Refusal.OfField("episode-level", "level", "没有达到预警条件的正式预报；按会商意见提请的，请选择预警级别。");
         var year = db.Today.Year;
-        // With the number taken others wait, so no two find the same time free.
+        // Taking the number blocks concurrent proposals, so two of them cannot both find the same period free.
         var episode = new Episode
         {
             Id = NewId.Make(),

@@ -2,7 +2,7 @@ using Qingjian.Ambient.Episodes.Plan;
 
 namespace Qingjian.Ambient.Episodes;
 
-/// <summary>Who kept the orders of an episode, and what it may have saved: of the enterprises in the caller's area.</summary>
+/// <summary>Shows which enterprises in the caller's area complied with an episode's orders, and the estimated emissions saved.</summary>
 internal static class ShowEffect
 {
     private const int BaselineDays = 14;
@@ -17,11 +17,11 @@ internal static class ShowEffect
 
     internal sealed record Stage(ControlLevel Level, DateTimeOffset From, DateTimeOffset To, int Stopped, int Limited);
 
-    /// <param name="Usual">kg at the mean of the baseline.</param>
+    /// <param name="Usual">The kilograms that would have been emitted at the baseline's mean rate.</param>
     internal sealed record Plant(string EnterpriseId, string EnterpriseName, decimal Usual, decimal Emitted);
 
-    /// <param name="Planned">kg that the plan says were saved so far, had all kept it.</param>
-    /// <param name="Plants">Those whose stacks measure it.</param>
+    /// <param name="Planned">The kilograms saved so far according to the plan, if every enterprise had complied.</param>
+    /// <param name="Plants">The plants whose stacks measure this pollutant.</param>
     internal sealed record Pollutant(string Name, decimal? Planned, IReadOnlyList<Plant> Plants);
 
     /// <param name="ForecastId">The stored forecast of the former model that it was proposed on.</param>

@@ -1,10 +1,10 @@
 namespace Qingjian.Ambient.Episodes;
 
-/// <summary>What the acts on an episode share: how a level begins, which times it may have, and that no plant is under two episodes.</summary>
+/// <summary>Logic shared by the actions on an episode: beginning a level, validating times, and ensuring that no plant is under two episodes.</summary>
 internal sealed class Staging(AmbientDb db, ISources sources)
 {
-    /// <summary>Adds a level that holds to the end of the episode, with what the plan asks of the enterprises of its area.</summary>
-    /// <returns>Whom it binds, in words.</returns>
+    /// <summary>Adds a level that lasts until the end of the episode, with the cuts that the plan requires of the area's enterprises.</summary>
+    /// <returns>A text saying how many enterprises the level binds.</returns>
     public async Task<string> Begin(Episode episode, ControlLevel level, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
         var plan = (await db.EmissionCuts.AsNoTracking().InDivision(episode.Division).ToListAsync(ct)).FindAll(cut => cut.At(level) > 0);
@@ -21,10 +21,10 @@ internal sealed class Staging(AmbientDb db, ISources sources)
         return cuts.Count == 0 ? "清单中没有这一级别需停限产的企业" : $"{cuts.Count}家企业停限产";
     }
 
-    /// <summary>Waits for whoever starts or extends an episode at this moment, and lets the next wait for this commit.</summary>
+    /// <summary>Waits for any concurrent start or extension of an episode, and blocks the next one until this transaction commits.</summary>
     public Task Queue(CancellationToken ct) => db.NextNumber("episode-decision", "", 0, ct);
 
-    /// <summary>Why an episode cannot last until then.</summary>
+    /// <summary>Checks that an episode may last until the given time.</summary>
     public async Task<Refusal?> Unfit(Episode episode, DateTimeOffset until, CancellationToken ct)
     {
         if (until <= episode.FromAt || until - episode.FromAt > TimeSpan.FromDays(Episode.LongestDays))
@@ -35,7 +35,8 @@ internal sealed class Staging(AmbientDb db, ISources sources)
             : null;
     }
 
-    /// <summary>The number of another episode in that time: of the same area, or started above it, which binds the same plants.</summary>
+    /// <summary>Finds the serial number of another episode in the period that binds the same plants: one of the same area, or one started for an area above
+    /// it.</summary>
     public Task<string?> Rival(Episode episode, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
         var below = NameList.Of([episode.Division]);
@@ -47,7 +48,8 @@ internal sealed class Staging(AmbientDb db, ISources sources)
             .FirstOrDefaultAsync(ct);
     }
 
-    /// <summary>The episodes that run below it give way, from its beginning or from now. A higher level is not lowered unseen.</summary>
+    /// <summary>Merges the running episodes of lower areas into this one, from its start or from now. Refuses rather than silently lowering a higher
+    /// level.</summary>
     public async Task<Refusal?> TakeOver(Episode episode, UnitOfWork work)
     {
         var (from, until) = (episode.FromAt > work.Now ? episode.FromAt : work.Now, episode.UntilAt);

@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Episodes;
 
-/// <summary>批准启动: the level gives its orders. Nobody is held to hours before he could know of them.</summary>
+/// <summary>批准启动: starts the episode and issues the orders of its level. No enterprise is bound for hours before it could know of the orders.</summary>
 internal sealed class StartEpisode(Staging staging) : EntityAction<Episode, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(Episode entity, UnitOfWork work) =>

@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Episodes;
 
-/// <summary>并入上级预警: its orders end where those of the area above begin.</summary>
+/// <summary>并入上级预警: the episode's orders end when the orders of the higher area begin.</summary>
 internal sealed class YieldEpisode : EntityAction<Episode, YieldEpisode.Above>
 {
     internal sealed record Above(string Number, DateTimeOffset From);

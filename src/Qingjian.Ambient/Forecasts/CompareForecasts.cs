@@ -20,8 +20,8 @@ internal sealed class CompareForecasts(
 
     /// <summary>One forecast of one day. What cannot be compared is null.</summary>
     /// <param name="Lead">Days ahead; 0 for the same day.</param>
-    /// <param name="Path">Its page.</param>
-    /// <param name="Heavy">It forecast heavy pollution.</param>
+    /// <param name="Path">The forecast's page.</param>
+    /// <param name="Heavy">Whether heavy pollution was forecast.</param>
     internal sealed record Said(int Lead, string Path, string Text, bool Heavy, bool? RangeHit, bool? GradeHit, bool? PrimaryHit);
 
     /// <summary>A day with a measured index.</summary>
@@ -29,13 +29,13 @@ internal sealed class CompareForecasts(
 
     internal sealed record Accuracy(int Hits, int Days);
 
-    /// <param name="Unforecast">Heavy days of which there was no such forecast.</param>
+    /// <param name="Unforecast">The number of heavily polluted days that have no forecast of this maker and lead.</param>
     internal sealed record Score(int Lead, HeavyDays Heavy, int Unforecast, Accuracy Range, Accuracy Grade, Accuracy Primary);
 
     /// <param name="Late">Official forecasts and revisions that were stored too late to count.</param>
     internal sealed record Answer(string Name, ForecastRules Rules, int Late, IReadOnlyList<Score> Scores, IReadOnlyList<OfDay> Days);
 
-    /// <param name="from">First day that was forecast; a month before the last without it.</param>
+    /// <param name="from">The first day to compare; defaults to a month before the last day.</param>
     public static Task<Outcome<Answer>> Handle(
         string? division,
         DateOnly? from,

@@ -52,7 +52,7 @@ internal static class EnterOfficialForecast
         return new Entered(forecasts.ConvertAll(each => each.Id));
     }
 
-    // A fault of the head is told once, and that of a line with its day.
+    // An error in the form's header is reported once. An error in a line is reported with the line's day.
     private static OfficialForecast? Read(Request request, ForecastReader.Line line, ForecastReader reader, List<Refusal> all)
     {
         List<Refusal> faults = [];

@@ -32,7 +32,7 @@ internal sealed class Forecast : IDivisionScoped
     public SiteKind Kind { get; init; }
     public ForecastScale Scale { get; init; }
 
-    /// <summary>The sites whose mean it is about.</summary>
+    /// <summary>The sites whose mean is forecast.</summary>
     public required IReadOnlyList<string> SiteIds { get; init; }
     public DateOnly Day { get; init; }
     public DateTimeOffset IssuedAt { get; init; }
@@ -47,7 +47,7 @@ internal sealed class Forecast : IDivisionScoped
     public required IReadOnlyList<ForecastCurve> Curves { get; init; }
     public required IReadOnlyList<ForecastDay> Days { get; init; }
 
-    /// <summary>The warning whose criteria it meets.</summary>
+    /// <summary>The warning level whose criteria the forecast meets.</summary>
     public ControlLevel? Level { get; init; }
     public IReadOnlyList<ForecastCheck> Checks { get; init; } = [];
 }
@@ -64,11 +64,11 @@ internal sealed record ForecastState(ForecastGrade Grade, int? Index);
 /// <param name="Primary">Names of the factors that decide.</param>
 internal sealed record ForecastDay(DateOnly Day, ForecastState? Likely, ForecastState? Best, ForecastState? Worst, IReadOnlyList<string> Primary);
 
-/// <summary>One day of a forecast against what came.</summary>
-/// <param name="Lead">From 1.</param>
-/// <param name="Came">Null where too little was measured for a class.</param>
-/// <param name="Hit">The class was the one forecast; null where either is missing.</param>
-/// <param name="PersistenceHit">The class was that of the day before the forecast.</param>
+/// <summary>One day of a forecast compared with the measured values.</summary>
+/// <param name="Lead">The day's position in the forecast, starting at 1.</param>
+/// <param name="Came">The measured class; null if too little was measured to give one.</param>
+/// <param name="Hit">Whether the measured class equals the forecast class; null if either is missing.</param>
+/// <param name="PersistenceHit">Whether the measured class equals the class of the day before the forecast.</param>
 internal sealed record ForecastCheck(int Lead, ForecastState? Came, bool? Hit, bool? PersistenceHit, IReadOnlyList<ForecastTally> Tallies);
 
 /// <summary>The sums of the absolute errors of one factor on one day, of the model and of two simple forecasts.</summary>

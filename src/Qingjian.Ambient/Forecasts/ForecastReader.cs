@@ -21,7 +21,7 @@ internal sealed partial class ForecastReader(AmbientDb db, AmbientLaw law, IDivi
 
     /// <summary>One day as it was typed. It needs a range or a grade.</summary>
     /// <param name="Range">AQI, e.g. 80-110.</param>
-    /// <param name="Grade">E.g. 良-轻度; without it the range gives it.</param>
+    /// <param name="Grade">E.g. 良-轻度. If omitted, it is derived from the range.</param>
     /// <param name="Primary">E.g. PM2.5、PM10.</param>
     internal sealed record Line(
         DateOnly Day,

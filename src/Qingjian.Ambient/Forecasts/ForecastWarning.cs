@@ -27,7 +27,7 @@ internal sealed class ForecastWarning : IStateful<ForecastWarningState>
     public required string Title { get; init; }
     public required string Detail { get; init; }
 
-    /// <summary>Of air.</summary>
+    /// <summary>The warning level; for air only.</summary>
     public ControlLevel? Level { get; init; }
 
     /// <summary>The level as a number: only a worse forecast warns again before <see cref="UntilAt"/>.</summary>

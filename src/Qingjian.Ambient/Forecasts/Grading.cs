@@ -17,7 +17,7 @@ internal sealed class Grading(AmbientLaw law, LawTable<WarningLevels> warnings, 
         return levels.Of([.. Enumerable.Range(0, counted.Keys.DefaultIfEmpty().Max() + 1).Select(later => counted.GetValueOrDefault(later))]);
     }
 
-    /// <summary>The upper end of the range; without one, the least index of the worst grade.</summary>
+    /// <summary>The upper end of the forecast range or, without a range, the lowest index of the worst grade.</summary>
     public int Upper(ForecastWording said, DateOnly day) => said.High ?? (said.Worst.Level == 1 ? 0 : law.Air(day).Body.Grades[said.Worst.Level - 2].UpTo + 1);
 
     public bool IsHeavy(int? index, DateOnly day) => index > rules.On(day).Body.HeavyAbove;

@@ -1,9 +1,9 @@
 namespace Qingjian.Ambient.Forecasts;
 
-/// <summary>How days of heavy pollution were forecast, of the days that have both a forecast and a measured index.</summary>
-/// <param name="Hits">Forecast, and came.</param>
-/// <param name="Misses">Came, and was not forecast.</param>
-/// <param name="FalseAlarms">Forecast, and did not come.</param>
+/// <summary>How well days of heavy pollution were forecast, counting only days that have both a forecast and a measured index.</summary>
+/// <param name="Hits">Days on which heavy pollution was forecast and occurred.</param>
+/// <param name="Misses">Days on which it occurred but was not forecast.</param>
+/// <param name="FalseAlarms">Days on which it was forecast but did not occur.</param>
 internal sealed record HeavyDays(int Days, int Hits, int Misses, int FalseAlarms)
 {
     public static HeavyDays Of(IReadOnlyList<(bool Forecast, bool Came)> days) =>

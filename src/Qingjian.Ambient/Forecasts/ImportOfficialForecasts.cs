@@ -100,7 +100,7 @@ internal sealed partial class ImportOfficialForecasts(
         return Task.CompletedTask;
     }
 
-    // A table without times of issue is known by what it says.
+    // Finds the stored forecast that a row repeats. A row without an issue time is matched by its content.
     private OfficialForecast? Known(OfficialForecast read, List<OfficialForecast> ofDay, bool dated)
     {
         var standing = dated ? null : OfficialForecast.InForce(ofDay, db.Now);
@@ -136,7 +136,7 @@ internal sealed partial class ImportOfficialForecasts(
         return forecast;
     }
 
-    // Forecasts are usually written without the year, which the day of their issue settles.
+    // Forecast dates are usually written without the year, so the year is derived from the issue date.
     private static DateOnly? DayOf(Cells cells, DateOnly issued)
     {
         foreach (var year in (int[])[issued.Year, issued.Year + 1])
@@ -161,7 +161,7 @@ internal sealed partial class ImportOfficialForecasts(
             : text;
     }
 
-    // A spreadsheet makes 30 October of 10-30, and 1 October 1940 of 10-40.
+    // Recovers a range that a spreadsheet turned into a date: 10-30 becomes 30 October, and 10-40 becomes 1 October 1940.
     private static string? BeforeDate(string text)
     {
         if (MonthAndNumber().Match(text) is { Success: true } part)

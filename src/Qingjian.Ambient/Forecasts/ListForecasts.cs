@@ -27,7 +27,7 @@ internal static class ListForecasts
     /// <param name="Subject">Id of a site, or code of an area.</param>
     internal sealed record Filter(Word<SiteKind>? Kind = null, Word<ForecastScale>? Scale = null, string? Subject = null, bool? Reforecast = null);
 
-    /// <summary>Without the curves, which are most of a row.</summary>
+    /// <summary>The list projection. It leaves out the curves, which make up most of a row.</summary>
     public static readonly Expression<Func<Forecast, Row>> View = f => new Row(
         f.Id,
         f.SubjectId,

@@ -15,13 +15,13 @@ internal sealed class OfficialForecast : IStateful<OfficialForecastState>, IShar
     public const string Type = "official-forecast";
     public const string Topic = "official-forecasts";
 
-    /// <summary>Days from the issue to the last day that it may be about.</summary>
+    /// <summary>The most days that the forecast day may be after the day of issue.</summary>
     public const int MaxLead = 15;
 
     public required string Id { get; init; }
     public required string Division { get; init; }
 
-    /// <summary>The areas below, which read it.</summary>
+    /// <summary>The areas below, which may read the forecast.</summary>
     public required string Guests { get; init; }
     public required string AreaName { get; init; }
     public DateOnly Day { get; init; }
@@ -29,11 +29,11 @@ internal sealed class OfficialForecast : IStateful<OfficialForecastState>, IShar
     [FormField("发布单位", MaxLength = 60)]
     public required string Issuer { get; init; }
 
-    /// <summary>As typed. It orders the forecasts of one day, and never decides whether one came in time.</summary>
+    /// <summary>The issue time as typed. It orders the forecasts of one day, but never decides whether a forecast arrived in time.</summary>
     public DateTimeOffset IssuedAt { get; init; }
     public required string EnteredBy { get; init; }
 
-    /// <summary>As entered, then each revision.</summary>
+    /// <summary>The wording as first entered, followed by each revision.</summary>
     public required IReadOnlyList<ForecastWording> Wordings { get; set; }
     public DateTimeOffset? WithdrawnAt { get; set; }
     public OfficialForecastState State { get; set; }

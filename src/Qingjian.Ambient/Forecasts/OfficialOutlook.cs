@@ -5,7 +5,7 @@ internal sealed class OfficialOutlook(AmbientDb db, Grading grading)
 {
     internal sealed record OfDay(string Id, DateOnly Day, string Issuer, DateTimeOffset IssuedAt, bool Revised, ForecastWording Said);
 
-    /// <param name="Level">The warning whose criteria it meets. The public is told only of approved warnings.</param>
+    /// <param name="Level">The warning level whose criteria the forecasts meet. The public sees only approved warnings.</param>
     internal sealed record Area(string Division, string Name, ControlLevel? Level, IReadOnlyList<OfDay> Days);
 
     public static string InWords(IEnumerable<OfficialForecast> days) =>
@@ -15,7 +15,7 @@ internal sealed class OfficialOutlook(AmbientDb db, Grading grading)
                 .Select(same => $"{same.Key}预报" + string.Join('；', same.Select(each => $"{each.Day.Month}月{each.Day.Day}日{each.Wordings[^1].InWords()}")))
         );
 
-    /// <summary>By area, one for each day in their order.</summary>
+    /// <summary>Loads the forecasts in force, grouped by area, one per day in date order.</summary>
     public async Task<ILookup<string, OfficialForecast>> From(DateOnly first, DateTimeOffset at, CancellationToken ct) =>
         (await db.OfficialForecasts.AsNoTracking().Where(each => each.Day >= first).ToListAsync(ct))
             .GroupBy(each => (each.Division, each.Day))
@@ -24,7 +24,7 @@ internal sealed class OfficialOutlook(AmbientDb db, Grading grading)
             .OfType<OfficialForecast>()
             .ToLookup(each => each.Division);
 
-    /// <summary>From today on, the widest area first.</summary>
+    /// <summary>Loads the forecasts from today on, with the widest area first.</summary>
     public async Task<List<Area>> Now(CancellationToken ct)
     {
         var today = db.Today;

@@ -7,7 +7,7 @@ internal static class ReadForecast
 {
     internal sealed record Factor(SiteFactor Of, ForecastCurve Curve);
 
-    /// <param name="Stations">Of how many sites it is the mean.</param>
+    /// <param name="Stations">The number of sites whose mean is forecast.</param>
     internal sealed record File(ListForecasts.Row Forecast, int Stations, IReadOnlyList<Factor> Factors);
 
     private static readonly Func<Forecast, ListForecasts.Row> View = ListForecasts.View.Compile();

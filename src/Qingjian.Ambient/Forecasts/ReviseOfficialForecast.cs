@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Forecasts;
 
-/// <summary>订正: the new wording holds from now on, and the former ones are kept.</summary>
+/// <summary>订正: the new wording applies from now on, and the earlier wordings are kept.</summary>
 internal sealed class ReviseOfficialForecast(ForecastReader reader) : EntityAction<OfficialForecast, ReviseOfficialForecast.Request>
 {
     internal sealed record Request(

@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Undo;
 
 namespace Qingjian.Ambient.Forecasts;
 
-/// <summary>Taking an import back must not remove a forecast that has turned out wrong from the check.</summary>
+/// <summary>Undoing an import must not remove a forecast that turned out wrong from the forecast verification.</summary>
 internal sealed class UndoOfficialForecasts(AmbientDb db, LawTable<ForecastRules> rules) : UndoRule
 {
     public override string Table => "ambient_official_forecast";

@@ -22,14 +22,14 @@ internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlo
             each => new(each.Version),
             ct
         );
-        // One that was weighed covers its own days at its level and below, even after the forecast has eased.
+        // A reminder that has been assessed covers its own days at its level and below, even after the forecast has improved.
         var told = running.Where(each => each.State != ForecastWarningState.Open || !outdated.Contains(each)).ToLookup(each => each.SubjectId);
         foreach (var area in areas)
         {
             var days = area.Where(each => each.Day >= today).ToList();
             if (grading.Level(days, today) is not { } level || told[area.Key].Any(each => each.Severity >= (int)level))
                 continue;
-            // It ends with the days that give cause, so that a later spell has a reminder of its own.
+            // The reminder ends with the days that triggered it, so that a later polluted spell gets its own reminder.
             var last = days.Where((_, at) => grading.Level(days.Take(at + 1), today) == level).First();
             var warning = new ForecastWarning
             {
@@ -49,7 +49,7 @@ internal sealed class WatchOfficialForecasts(AmbientDb db, OfficialOutlook outlo
         }
     }
 
-    // Days are counted from that of the reminder, so that their mere passing outdates none.
+    // Days are counted from the day of the reminder, so that the passing of time alone does not make a reminder outdated.
     private bool IsOutdated(ForecastWarning warning, IEnumerable<OfficialForecast> days) =>
         grading.Level(days, BeijingTime.DayOf(warning.RaisedAt)) != warning.Level;
 }

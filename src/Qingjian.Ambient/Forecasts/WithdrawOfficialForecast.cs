@@ -1,6 +1,7 @@
 namespace Qingjian.Ambient.Forecasts;
 
-/// <summary>撤回: an earlier forecast of the same day holds again. For the time in which this one stood, it is still checked.</summary>
+/// <summary>撤回: an earlier forecast for the same day applies again. The withdrawn forecast is still verified for the time during which it was in
+/// force.</summary>
 internal sealed class WithdrawOfficialForecast : EntityAction<OfficialForecast, ReasonRequest>
 {
     public override Task<Refusal?> Execute(OfficialForecast entity, ReasonRequest request, UnitOfWork work)

@@ -12,16 +12,16 @@ internal sealed record AirVerdict(int? Index, QualityGrade? Grade, IReadOnlyList
 
 internal sealed record AirOfDay(DateOnly Day, AirVerdict Air)
 {
-    /// <summary>What goes into means and percentiles. On a day of sand and dust that is less than what its index is made of.</summary>
+    /// <summary>The values used for means and percentiles. On a day of sand and dust they are fewer than the values used for the index.</summary>
     internal IReadOnlyDictionary<string, decimal> Assessed { get; init; } = Air.Values;
 }
 
-/// <summary>A month or a year.</summary>
-/// <param name="Days">With an index.</param>
+/// <summary>The air quality of a month or a year.</summary>
+/// <param name="Days">The number of days that have an index.</param>
 /// <param name="NeededDays">Valid days that each pollutant needs.</param>
 /// <param name="GradeDays">Days of each grade, from the best.</param>
 /// <param name="Composite">综合指数; null while a pollutant has too few days.</param>
-/// <param name="Meets">达标; said only of a whole year with enough days in every month.</param>
+/// <param name="Meets">达标. Set only for a complete year with enough days in every month.</param>
 /// <param name="Standard">Version of the limits.</param>
 /// <param name="Method">Version of the statistics.</param>
 internal sealed record AirSummary(
@@ -41,7 +41,7 @@ internal sealed record AirSummary(
 )
 {
     /// <param name="Value">The mean; of a pollutant without a yearly limit, its percentile.</param>
-    /// <param name="Limit">What the value is held against.</param>
+    /// <param name="Limit">The limit that the value is compared with.</param>
     /// <param name="High">The percentile of its days.</param>
     internal sealed record Part(string Code, int Days, decimal? Value, decimal Limit, bool ByPercentile, int Percentile, decimal? High, decimal DayLimit);
 }
@@ -61,13 +61,13 @@ internal sealed class AirEvaluation(AmbientLaw standards, QualityLaw law)
     public static Dictionary<string, decimal> Mean(IEnumerable<IReadOnlyDictionary<string, decimal>> stations) =>
         stations.SelectMany(values => values).GroupBy(pair => pair.Key).ToDictionary(same => same.Key, same => same.Average(pair => pair.Value));
 
-    /// <summary>The days of some sites together, in their order.</summary>
+    /// <summary>Averages the daily means of several sites, in date order.</summary>
     public static IEnumerable<DayMeans> Together(IEnumerable<DayMeans> days) =>
         days.GroupBy(day => day.Day, day => day.Values).OrderBy(same => same.Key).Select(same => new DayMeans(same.Key, Mean(same)));
 
     public AirVerdict OfHour(IReadOnlyDictionary<string, decimal> values, DateOnly day) => Said(standards.Air(day).Body.OfHour(values), day);
 
-    /// <param name="yearsLater">Judges each day by the law of so many years later, so that years can be compared across a revision.</param>
+    /// <param name="yearsLater">Judges each day by the law in force this many years later, so that years can be compared across a revision.</param>
     public IReadOnlyList<AirOfDay> OfDays(IEnumerable<DayMeans> days, int yearsLater = 0) =>
         [
             .. from day in days
@@ -82,8 +82,8 @@ internal sealed class AirEvaluation(AmbientLaw standards, QualityLaw law)
 
     public bool IsGood(AirOfDay day) => day.Air.Index <= law.Rules(day.Day).Body.GoodIndex;
 
-    /// <param name="all">Days outside the period are passed over.</param>
-    /// <param name="lawDay">Where it is to be judged by another law than its own.</param>
+    /// <param name="all">Days outside the period are ignored.</param>
+    /// <param name="lawDay">The day whose law applies, if it is not the period's own.</param>
     public AirSummary Sum(QualityPeriod period, IEnumerable<AirOfDay> all, DateOnly? lawDay = null)
     {
         var (days, on) = (all.Where(day => period.Holds(day.Day)).ToList(), lawDay ?? period.LawDay);
@@ -119,7 +119,7 @@ internal sealed class AirEvaluation(AmbientLaw standards, QualityLaw law)
             var decimals = factors.First(factor => factor.Code == rule.Code).Decimals;
             decimal? high = values.Count == 0 ? null : Math.Round(EvaluationRules.Percentile(values, rule.Percentile), decimals);
             var value = ofYear is null || values.Count == 0 ? high : Math.Round(values.Average(), decimals);
-            // A day that is deducted for sand and dust was monitored all the same.
+            // A day that is deducted for sand and dust still counts as monitored.
             return new(
                 rule.Code,
                 days.Count(day => day.Air.Values.ContainsKey(rule.Code)),

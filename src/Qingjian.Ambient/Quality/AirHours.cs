@@ -6,7 +6,7 @@ namespace Qingjian.Ambient.Quality;
 internal sealed record AirOfHour(DateTimeOffset Until, AirVerdict Air);
 
 /// <summary>How the air of an area or a station is now.</summary>
-/// <param name="Now">Null when nothing has come lately.</param>
+/// <param name="Now">Null if no values have arrived recently.</param>
 /// <param name="Trend">Indices of the last hours, the oldest first.</param>
 internal sealed record AirPlace(string Division, string Name, AirOfHour? Now, IReadOnlyList<int?> Trend);
 
@@ -16,7 +16,7 @@ internal sealed class AirHours(ISites sites, AirEvaluation evaluation, TimeProvi
     private const int TrendHours = 24,
         FreshHours = 3;
 
-    /// <param name="Department">Named where it is another than the bureau's.</param>
+    /// <param name="Department">Set only if the station belongs to a department other than the bureau's.</param>
     internal sealed record Station(string Id, double Longitude, double Latitude, string? Department, AirPlace Place, SitePurpose? Purpose);
 
     internal sealed record Present(AirPlace Area, IReadOnlyList<AirPlace> Counties, IReadOnlyList<Station> Stations);
@@ -49,7 +49,7 @@ internal sealed class AirHours(ISites sites, AirEvaluation evaluation, TimeProvi
         {
             var own = stations.SelectMany(station => readings[station.Id]).ToList();
             var hours = Together(own).ToDictionary(hour => hour.Until);
-            // The first station to send does not speak for all: an hour stands once more than half of those that are sending have sent it.
+            // The first station to send does not represent the area. An hour is shown once more than half of the active stations have sent it.
             var recent = own.FindAll(reading => reading.At >= end.AddHours(-FreshHours) && hours.ContainsKey(reading.At.AddHours(1)));
             var sending = recent.DistinctBy(reading => reading.SiteId).Count();
             var newest = recent.CountBy(reading => reading.At).Where(hour => 2 * hour.Value > sending).Max(hour => (DateTimeOffset?)hour.Key.AddHours(1));

@@ -4,11 +4,11 @@ using Qingjian.Ambient.Standards;
 
 namespace Qingjian.Ambient.Quality;
 
-/// <summary>Finds the suspect hours of days that have ended. The store marks the day of every changed value, so no way in passes it by. It reads
-/// neighbours beyond the caller's area, because a county's figure must not depend on who asks.</summary>
+/// <summary>Finds the suspect hours of days that have ended. The store marks the day of every changed value, so no input path bypasses the screening.
+/// Neighbours outside the caller's area are read too, because a county's figure must not depend on who asks.</summary>
 internal sealed class AirScreening(AmbientDb db, StationReviewLaw law, AmbientLaw standards)
 {
-    /// <summary>The days whose stored result no longer holds.</summary>
+    /// <summary>The days whose stored screening result is out of date.</summary>
     /// <param name="Own">Days of a station near one of its changed days.</param>
     /// <param name="Shared">Days on which a station changed that others are compared with.</param>
     internal sealed record Outdated(IReadOnlyDictionary<string, Site> Stations, HashSet<(string SiteId, int Number)> Own, HashSet<int> Shared, int Last)
@@ -21,8 +21,8 @@ internal sealed class AirScreening(AmbientDb db, StationReviewLaw law, AmbientLa
             && (row.Changes != row.Counted || (row.Held is not null && (Own.Contains((row.SiteId, row.Number)) || Shared.Contains(row.Number))));
     }
 
-    /// <summary>Ask before the rows are read: what the job stores in between is then only screened once more.</summary>
-    /// <param name="among">The days whose changes are meant; all unless given.</param>
+    /// <summary>Call this before reading the rows. Anything that the job stores in between is then merely screened again.</summary>
+    /// <param name="among">The changed days to consider; all changed days by default.</param>
     public async Task<Outdated> Changed(CancellationToken ct, IReadOnlyList<SiteDay>? among = null)
     {
         var (last, reach) = (SiteDay.NumberOf(QualityPeriod.Yesterday(db.Now)), law.On(db.Today).Reach());

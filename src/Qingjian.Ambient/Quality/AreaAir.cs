@@ -2,13 +2,14 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Quality;
 
-/// <summary>What the air of an area in a period rests on.</summary>
-/// <param name="Stations">Names of those with data; one that counted for a part of the period says for how many days.</param>
+/// <summary>The data on which an area's air quality for a period is based.</summary>
+/// <param name="Stations">The names of the stations with data. A station that counted for only part of the period is shown with its number of days.</param>
 /// <param name="WaitingHours">Suspect hours that are left out until somebody decides on them, added up over the stations.</param>
 /// <param name="DustDays">Days with a deduction for sand and dust.</param>
 internal sealed record AirBasis(IReadOnlyList<string> Stations, int WaitingHours, int DustDays);
 
-/// <summary>The one way from the days of stations to the days of an area: by their purposes, without suspect hours, and with sand and dust marked.</summary>
+/// <summary>The only place that turns station days into area days. It applies the stations' purposes, leaves out suspect hours, and marks sand and
+/// dust.</summary>
 internal sealed class AreaAir(QualityLaw law)
 {
     public List<DayMeans> Days(QualityArea area, ILookup<string, DayMeans> known) =>

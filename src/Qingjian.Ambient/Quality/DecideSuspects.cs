@@ -3,12 +3,12 @@ using Qingjian.Ambient.Sites;
 
 namespace Qingjian.Ambient.Quality;
 
-/// <summary>确认有效, 判为无效 and 撤销: a review (审核数据) of exactly the values that wait in one matter.</summary>
+/// <summary>确认有效, 判为无效 and 撤销: reviews (审核数据) exactly the values that are pending in one suspect matter.</summary>
 internal static class DecideSuspects
 {
-    /// <param name="From">Narrows it to some days, as <paramref name="To"/> does.</param>
+    /// <param name="From">Together with <paramref name="To"/>, limits the decision to a range of days.</param>
     /// <param name="Codes">Factors; none means all.</param>
-    /// <param name="SeenAt">When the person read the matter; values that came later go on waiting.</param>
+    /// <param name="SeenAt">When the reviewer read the matter. Values that arrived later stay pending.</param>
     internal sealed record Request(
         bool Valid,
         [FormField("理由", MaxLength = 500)] string Reason,
@@ -18,7 +18,7 @@ internal static class DecideSuspects
         DateTimeOffset? SeenAt = null
     );
 
-    /// <param name="Id">Of the decision.</param>
+    /// <param name="Id">The id of the decision.</param>
     internal sealed record Decided(string Id, int Hours);
 
     internal sealed record Undoing(string DecisionId, [FormField("理由", MaxLength = 500)] string Reason);

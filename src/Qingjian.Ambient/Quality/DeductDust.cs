@@ -3,10 +3,10 @@ using Qingjian.Ambient.Sites;
 
 namespace Qingjian.Ambient.Quality;
 
-/// <summary>登记沙尘天气, as the national or provincial monitoring centre has settled it.</summary>
+/// <summary>登记沙尘天气, as determined by the national or provincial monitoring centre.</summary>
 internal static class DeductDust
 {
-    // A longer period is most likely a slip in the month or the year.
+    // A longer period is most likely a mistyped month or year.
     private const int MaxDays = 15;
 
     /// <param name="Division">The area that it affected; the caller's own unless given.</param>

@@ -2,7 +2,7 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Quality;
 
-/// <summary>Keeps the means and the suspect hours of days that have ended. Answers are right without it, only slower.</summary>
+/// <summary>Stores the means and the suspect hours of days that have ended. Without this job the answers are still correct, only slower.</summary>
 [Job("统计空气和地表水的日均值")]
 internal sealed class KeepSiteDays(AmbientDb db, ISites sites, SiteDays days, AirScreening screening) : IRecurringJob
 {
@@ -22,7 +22,7 @@ internal sealed class KeepSiteDays(AmbientDb db, ISites sites, SiteDays days, Ai
             var near = outdated.Numbers;
             await screening.Screen(await db.Set<SiteDay>().Where(row => near.Contains(row.Number)).ToListAsync(ct), outdated, ct);
             await days.Count(rows, (await sites.All(ct)).ToDictionary(site => site.Id), ct);
-            // Means and count are written together, whatever another process wrote meanwhile.
+            // The means and the change count are written together, regardless of what another process wrote meanwhile.
             foreach (var row in rows)
             {
                 db.Entry(row).Property(each => each.Means).IsModified = true;

@@ -2,7 +2,7 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Quality;
 
-/// <summary>Air and rivers for everybody, of the sites that count. Worked out at most once a minute, so that the public cannot load the house.</summary>
+/// <summary>Public air and river quality, from the sites that count. Computed at most once a minute, so that the public cannot overload the program.</summary>
 internal sealed class PublicQuality(IServiceScopeFactory scopes, TimeProvider clock, AirEvaluation air, WaterEvaluation water, QualityLaw law)
 {
     private readonly MinuteCache<Answer> kept = new(clock);

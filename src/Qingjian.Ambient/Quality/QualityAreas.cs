@@ -3,8 +3,8 @@ using Qingjian.Ambient.Contract;
 namespace Qingjian.Ambient.Quality;
 
 /// <summary>An area with its air stations and river sections.</summary>
-/// <param name="Sites">Of every department.</param>
-/// <param name="Counties">Those that have a site which counts; a county is its own only one.</param>
+/// <param name="Sites">The sites of every department.</param>
+/// <param name="Counties">The counties that have a site which counts. For a county, the list holds only that county.</param>
 internal sealed record QualityArea(
     string Code,
     string Name,
@@ -14,15 +14,15 @@ internal sealed record QualityArea(
     DateOnly Today
 )
 {
-    /// <summary>Those that its air rests on today.</summary>
+    /// <summary>The air stations that count for this area today.</summary>
     public IReadOnlyList<AmbientSite> Stations => StationsOn(Today);
 
-    /// <summary>Those that count today, for it or for one of its counties.</summary>
+    /// <summary>The water sections that count today, for this area or for one of its counties.</summary>
     public IReadOnlyList<AmbientSite> Sections => [.. Sites.Where(site => site.Kind is SiteKind.Water && site.Purposes.Counts(Today))];
 
     public IReadOnlyList<AmbientSite> StationsOn(DateOnly day) => [.. Sites.Where(site => site.Kind is SiteKind.Air && site.Purposes.CountsFor(Code, day))];
 
-    /// <summary>Those that count for it or for one of its counties on some day of a period, or on any day at all.</summary>
+    /// <summary>Lists the sites that count for this area or one of its counties on some day of the period or, without a period, on any day.</summary>
     public IReadOnlyList<AmbientSite> Evaluated(SiteKind kind, QualityPeriod? period = null) =>
         [.. Sites.Where(site => site.Kind == kind && (period is null ? site.Purposes.EverCounts : site.Purposes.Counts(period.From, period.End)))];
 
@@ -38,10 +38,10 @@ internal sealed record QualityArea(
     public QualityArea KeepingDust() => this with { Dust = [], Counties = [.. Counties.Select(county => county.KeepingDust())] };
 }
 
-/// <summary>Settles which area an answer is about.</summary>
+/// <summary>Determines which area a request refers to.</summary>
 internal sealed class QualityAreas(ISites sites, IDivisions divisions, CallerContext caller, AmbientDb db)
 {
-    /// <summary>The caller's own. For the house itself, the smallest city or province that holds all sites.</summary>
+    /// <summary>The caller's own area. For the system user, the smallest city or province that contains all sites.</summary>
     public async Task<QualityArea> Own(CancellationToken ct)
     {
         var all = await Known(ct);
@@ -52,7 +52,8 @@ internal sealed class QualityAreas(ISites sites, IDivisions divisions, CallerCon
         return Area(prefix.PadRight(6, '0'), all, await Dust(ct));
     }
 
-    /// <summary>What is asked, as far as it is the caller's. An area beside his is refused: its hidden sites would read as no data.</summary>
+    /// <summary>Resolves the requested area, limited to the caller's own. An area outside the caller's is refused, because its hidden sites would look like
+    /// missing data.</summary>
     public async Task<Outcome<QualityArea>> Of(string? asked, CancellationToken ct)
     {
         var (prefix, own) = (DivisionScope.Prefix(asked ?? ""), caller.Current.Division);
@@ -68,7 +69,7 @@ internal sealed class QualityAreas(ISites sites, IDivisions divisions, CallerCon
     private async Task<List<AmbientSite>> Known(CancellationToken ct) =>
         [.. (await sites.All(ct)).Where(site => site.Kind is SiteKind.Air or SiteKind.Water)];
 
-    // What the city entered holds for its counties too, who do not see the city's rows.
+    // A city's dust periods also apply to its counties, which cannot see the city's rows.
     private Task<List<DustPeriod>> Dust(CancellationToken ct) =>
         db.Set<DustPeriod>()
             .IgnoreQueryFilters()

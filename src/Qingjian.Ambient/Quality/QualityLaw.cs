@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Ambient.Quality;
 
-/// <summary>By what months and years are judged. The last day of the data chooses the version.</summary>
+/// <summary>The law tables by which months and years are judged. The last day of the data selects the version.</summary>
 internal sealed class QualityLaw(IOptions<StorageOptions> storage)
 {
     private readonly LawTable<AirLimits> limits = new(storage.Value, "air-limits");
@@ -16,7 +16,7 @@ internal sealed class QualityLaw(IOptions<StorageOptions> storage)
     public LawVersion<EvaluationRules> Rules(DateOnly day) => rules.On(day);
 }
 
-/// <summary>GB 3095, as <c>law/air-limits</c> says. All sites are held against the second class.</summary>
+/// <summary>GB 3095, as defined in <c>law/air-limits</c>. All sites are compared with the second class.</summary>
 /// <param name="MonthDays">Valid days that the mean of a month needs.</param>
 internal sealed record AirLimits(IReadOnlyList<AirLimits.Limit> Limits, int MonthDays, int FebruaryDays, int YearDays)
 {
@@ -50,7 +50,7 @@ internal sealed record AirLimits(IReadOnlyList<AirLimits.Limit> Limits, int Mont
 /// <param name="GoodIndex">Greatest index of a good day.</param>
 /// <param name="WaterMonths">Months that the class of a year needs.</param>
 /// <param name="MainFactors">How many main polluting factors are named.</param>
-/// <param name="WorseningPercent">A county whose index rose by so much in a year is warned.</param>
+/// <param name="WorseningPercent">A county whose index rose by this percentage in a year is warned.</param>
 internal sealed record EvaluationRules(
     IReadOnlyList<EvaluationRules.Pollutant> Pollutants,
     int GoodIndex,
@@ -63,7 +63,7 @@ internal sealed record EvaluationRules(
     /// <param name="Weight">In the composite index.</param>
     internal sealed record Pollutant(string Code, int Percentile, decimal Weight);
 
-    /// <summary>Lies between the two values around the place 1 + (n − 1) p.</summary>
+    /// <summary>Calculates a percentile by interpolating between the two values around position 1 + (n − 1) p.</summary>
     public static decimal Percentile(IEnumerable<decimal> values, int percent)
     {
         var sorted = values.Order().ToList();

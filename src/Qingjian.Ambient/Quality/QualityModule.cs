@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Ambient.Quality;
 
-/// <summary>How air and rivers are, by the standards.</summary>
+/// <summary>Evaluates air and river quality by the standards.</summary>
 internal static class QualityModule
 {
     public static IServiceCollection AddQuality(this IServiceCollection services)

@@ -16,7 +16,7 @@ internal sealed record QualityPeriod(DateOnly From, DateOnly End, DateOnly To)
     public string Key => IsYear ? $"{From.Year}" : $"{From:yyyy-MM}";
     public string Name => IsYear ? $"{From.Year}年" : $"{From.Year}年{From.Month}月";
 
-    /// <summary>The day whose law judges it.</summary>
+    /// <summary>The day whose law applies to the period.</summary>
     public DateOnly LawDay => To < From ? From : To;
 
     public IEnumerable<QualityPeriod> Months => Enumerable.Range(From.Month, End.Month - From.Month + 1).Select(month => Month(new(From.Year, month, 1), To));
@@ -41,10 +41,10 @@ internal sealed record QualityPeriod(DateOnly From, DateOnly End, DateOnly To)
     /// <summary>The last day that has ended.</summary>
     public static DateOnly Yesterday(DateTimeOffset now) => BeijingTime.DayOf(now).AddDays(-1);
 
-    /// <summary>A year up to the coming one; that of yesterday where none is asked.</summary>
+    /// <summary>Reads a year, up to next year. Defaults to yesterday's year.</summary>
     public static Outcome<QualityPeriod> ReadYear(int? year, DateTimeOffset now) => Read($"{year ?? Yesterday(now).Year}", now);
 
-    /// <summary>Reads a <see cref="Key"/>; the month of yesterday where none is asked.</summary>
+    /// <summary>Parses a <see cref="Key"/>. Defaults to yesterday's month.</summary>
     public static Outcome<QualityPeriod> Read(string? key, DateTimeOffset now)
     {
         var last = Yesterday(now);
@@ -61,7 +61,7 @@ internal sealed record QualityPeriod(DateOnly From, DateOnly End, DateOnly To)
             : Refusal.OfField("quality-period", "period", $"请选择{FirstYear}年至{last.Year + 1}年之间的一个年份或者月份。");
     }
 
-    /// <summary>So much of a count as a part is of its whole, rounded up; at least one.</summary>
+    /// <summary>Scales a count by part / whole, rounded up and at least 1.</summary>
     public static int Share(int count, int part, int whole) => Math.Max(1, (count * part + whole - 1) / whole);
 
     private static QualityPeriod Until(DateOnly from, DateOnly end, DateOnly last) => new(from, end, last < end ? last : end);

@@ -12,7 +12,7 @@ internal sealed record RiverVerdict(QualityGrade Grade, string Basis, string Pol
 /// <summary>Judges a whole river: by the shares of its sections' classes, or with few sections by their mean concentrations.</summary>
 internal sealed class RiverEvaluation(AmbientLaw standards, WaterEvaluation water)
 {
-    /// <summary>Stands for the river of sections that lie at no known reach.</summary>
+    /// <summary>The placeholder river name for sections that lie on no known reach.</summary>
     public const string Elsewhere = "其他水体";
 
     /// <summary>Whether a section is part of a river at all.</summary>

@@ -2,13 +2,13 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Quality;
 
-/// <summary>How a section is now.</summary>
-/// <param name="River">Name of its water.</param>
-/// <param name="Latest">Its newest day, today included; null when nothing has come lately.</param>
+/// <summary>The current state of a section.</summary>
+/// <param name="River">The name of its water body.</param>
+/// <param name="Latest">Its most recent day, including today; null if no values have arrived recently.</param>
 /// <param name="Month">The last month that has ended.</param>
 internal sealed record SectionNow(string Name, string Division, string County, SiteLevel Level, string River, WaterOfDay? Latest, WaterVerdict? Month)
 {
-    /// <summary>Its whole river in that month, as far as that lies in the area.</summary>
+    /// <summary>The verdict for the section's whole river in that month, as far as the river lies in the area.</summary>
     public RiverVerdict? RiverMonth { get; init; }
 }
 
@@ -35,7 +35,7 @@ internal sealed class RiverSections(IRivers rivers, QualityAreas areas, SiteDays
         ];
     }
 
-    /// <summary>The open ones. A section that is sampled by hand once a month has a newest day too.</summary>
+    /// <summary>Loads the current state of the open sections. A section that is sampled by hand once a month also has a latest day.</summary>
     public async Task<IReadOnlyList<(AmbientSite Site, SectionNow Now)>> Now(IEnumerable<AmbientSite> sites, CancellationToken ct)
     {
         var sections = await InOrder(sites, ct);
@@ -63,7 +63,7 @@ internal sealed class RiverSections(IRivers rivers, QualityAreas areas, SiteDays
             );
     }
 
-    /// <summary>Those days that have a class.</summary>
+    /// <summary>Judges each day and returns the days that have a class.</summary>
     public IEnumerable<WaterOfDay> Judged(AmbientSite section, IEnumerable<DayMeans> means) =>
         from day in means
         let water = evaluation.OfDay(section, day)

@@ -3,10 +3,10 @@ namespace Qingjian.Ambient.Quality;
 /// <summary>The blocks 空气 and 水 of the command screen.</summary>
 internal static class ScreenQuality
 {
-    /// <param name="Day">Its newest with a class.</param>
+    /// <param name="Day">The section's most recent day with a class.</param>
     internal sealed record Section(string Name, string Division, double Longitude, double Latitude, DateOnly? Day, QualityGrade? Grade, bool Good);
 
-    /// <param name="Air">The whole area, then its counties; none without a station.</param>
+    /// <param name="Air">The whole area, then its counties; empty if there is no station.</param>
     internal sealed record Answer(IReadOnlyList<AirPlace> Air, IReadOnlyList<Section> Sections);
 
     public static async Task<Ok<Answer>> Handle(QualityAreas areas, AirHours hours, RiverSections rivers, CancellationToken ct)

@@ -5,17 +5,17 @@ namespace Qingjian.Ambient.Quality;
 /// <summary>空气质量 of an area or of one station: now, by the hour, and a year with its days and months.</summary>
 internal sealed class ShowAir(QualityAreas areas, AirHours hours, SiteDays days, AreaAir together, AirEvaluation evaluation, QualityLaw law, TimeProvider clock)
 {
-    /// <param name="SiteId">One station instead of the area.</param>
-    /// <param name="KeepDust">Nothing is deducted for sand and dust.</param>
+    /// <param name="SiteId">Selects one station instead of the area.</param>
+    /// <param name="KeepDust">If true, nothing is deducted for sand and dust.</param>
     internal sealed record Where(string? Division = null, string? SiteId = null, bool KeepDust = false);
 
     internal sealed record Now(AirHours.Present Air, IReadOnlyList<SiteFactor> Factors, IReadOnlyList<QualityGrade> Grades, IReadOnlyList<HealthAdvice> Advice);
 
-    /// <summary>Days that one version judges.</summary>
+    /// <summary>A range of days that is judged by one version of the standards.</summary>
     /// <param name="DayLimits">By code.</param>
     internal sealed record Version(DateOnly From, DateOnly To, string Index, string Standard, IReadOnlyDictionary<string, decimal> DayLimits);
 
-    /// <param name="Basis">Null for one station, which is shown as it measured.</param>
+    /// <param name="Basis">Null for a single station, whose values are shown as measured.</param>
     internal sealed record Year(
         string Name,
         DateOnly Until,

@@ -4,10 +4,10 @@ using Qingjian.Ambient.Standards;
 
 namespace Qingjian.Ambient.Quality;
 
-/// <summary>站点可疑数据: the list of matters, and one of them.</summary>
+/// <summary>站点可疑数据: lists the suspect matters, and reads one matter.</summary>
 internal static class ShowSuspects
 {
-    /// <param name="Hours">That wait. Where none does, days and factors are those of the last decision.</param>
+    /// <param name="Hours">The hours pending review. If there are none, the days and factors are those of the last decision.</param>
     internal sealed record Row(
         string Id,
         string SiteId,

@@ -13,24 +13,24 @@ internal sealed class ShowWater(
     TimeProvider clock
 )
 {
-    /// <param name="Department">Named where it is another than the bureau's.</param>
+    /// <param name="Department">Set only if the section belongs to a department other than the bureau's.</param>
     internal sealed record Placed(string Id, double Longitude, double Latitude, string? Department, SectionNow Now);
 
     /// <param name="Month">Name of the last month that has ended.</param>
     internal sealed record Now(string Division, string Month, IReadOnlyList<Placed> Sections, IReadOnlyList<QualityGrade> Grades);
 
-    /// <param name="Months">One for each that has begun.</param>
+    /// <param name="Months">One entry for each month that has begun.</param>
     /// <param name="Year">Null with too few months.</param>
     internal sealed record Line(string Id, string Name, string River, string? Department, IReadOnlyList<WaterVerdict?> Months, WaterVerdict? Year)
     {
-        /// <summary>On the last day that is shown.</summary>
+        /// <summary>The section's purpose on the last day that is shown.</summary>
         public SitePurpose? Purpose { get; init; }
     }
 
-    /// <summary>Of the sections that count and have a class.</summary>
+    /// <summary>The share of good water among the sections that count and have a class.</summary>
     internal sealed record Share(string Period, bool Ended, int Sections, int Good, decimal? GoodPercent);
 
-    /// <param name="NeededMonths">For a class of the year so far.</param>
+    /// <param name="NeededMonths">The number of months needed to give a class for the year so far.</param>
     internal sealed record Year(IReadOnlyList<Line> Sections, IReadOnlyList<Share> Months, Share Whole, int NeededMonths, IReadOnlyList<River> Rivers);
 
     /// <summary>The state of a whole river, from those of its sections that count.</summary>

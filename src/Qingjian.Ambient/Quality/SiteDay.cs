@@ -12,14 +12,15 @@ internal sealed class SiteDay
     public int Number { get; init; }
     public long Changes { get; init; }
 
-    /// <summary>How many changes the means know of; they hold only while that is all of them.</summary>
+    /// <summary>The number of changes that the means include. The means are valid only while this equals Changes.</summary>
     public long Counted { get; set; }
     public required IReadOnlyDictionary<string, decimal> Means { get; set; }
 
-    /// <summary>Codes whose means come from samples alone, as a name list. Null for a day that was counted before this was kept.</summary>
+    /// <summary>The codes whose means come only from manual samples, as a name list. Null for a day that was calculated before this field existed.</summary>
     public string? ByHand { get; set; }
 
-    /// <summary>Hours that wait for a review. Null for a day that was never screened: it is not of air, or an earlier release counted it.</summary>
+    /// <summary>The number of hours pending review. Null for a day that was never screened, because it is not an air day or an earlier release calculated
+    /// it.</summary>
     public int? Held { get; set; }
     public IReadOnlyList<SuspectHours> Suspects { get; set; } = [];
 
@@ -31,16 +32,16 @@ internal sealed class SiteDay
 /// <summary>The valid values of one day, by code: means, and of ozone the greatest mean of eight hours.</summary>
 internal sealed record DayMeans(DateOnly Day, IReadOnlyDictionary<string, decimal> Values)
 {
-    /// <summary>Of water: codes that have no automatic value on this day.</summary>
+    /// <summary>For water: the codes that have no automatic value on this day.</summary>
     public IReadOnlyList<string> ByHand { get; init; } = [];
 
-    /// <summary>Of a station: its hours that wait for a review. <see cref="Values"/> includes them.</summary>
+    /// <summary>For a station: its hours pending review. <see cref="Values"/> includes them.</summary>
     public IReadOnlyList<SuspectHours> Suspects { get; init; } = [];
 
-    /// <summary>Of an area on a day of sand and dust: its values after the deduction.</summary>
+    /// <summary>For an area on a day of sand and dust: its values after the deduction.</summary>
     public IReadOnlyDictionary<string, decimal>? AfterDust { get; init; }
 
-    /// <summary>The values without the hours that wait.</summary>
+    /// <summary>Returns the values without the hours that are pending review.</summary>
     public Dictionary<string, decimal> Sound()
     {
         var values = Values.ToDictionary();

@@ -3,10 +3,10 @@ using Qingjian.Ambient.Standards;
 
 namespace Qingjian.Ambient.Quality;
 
-/// <summary>The days of sites: as they are kept, or from their hours where these have changed since.</summary>
+/// <summary>Provides the daily means of sites: the stored means, or means recalculated from the hours if these have changed since.</summary>
 internal sealed class SiteDays(AmbientDb db, ISites sites, AirScreening screening, AmbientLaw law)
 {
-    /// <summary>Days whose hours are read at once.</summary>
+    /// <summary>The number of days whose hours are read in one query.</summary>
     public const int Block = 32;
 
     public const string Warmth = "a01001",
@@ -15,7 +15,7 @@ internal sealed class SiteDays(AmbientDb db, ISites sites, AirScreening screenin
 
     private static readonly string[] Weather = [Warmth, Humidity, Wind];
 
-    /// <summary>By id of the site, in their order; a day without a valid or a suspect value is missing.</summary>
+    /// <summary>Loads the days by site id, in date order. A day with neither a valid nor a suspect value is omitted.</summary>
     public async Task<ILookup<string, DayMeans>> Of(IEnumerable<AmbientSite> wanted, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var known = wanted.ToDictionary(site => site.Id);
@@ -38,7 +38,8 @@ internal sealed class SiteDays(AmbientDb db, ISites sites, AirScreening screenin
             );
     }
 
-    /// <summary>Works out some days near one another. The values are read after the rows, so a change in between leaves its day stale.</summary>
+    /// <summary>Calculates the means of days that are close together. The values are read after the rows, so a change in between leaves its day marked as
+    /// stale.</summary>
     public async Task Count(IReadOnlyList<SiteDay> rows, IReadOnlyDictionary<string, AmbientSite> known, CancellationToken ct)
     {
         var (from, until) = (Start(rows.Min(row => row.Number)), Start(rows.Max(row => row.Number) + 1));

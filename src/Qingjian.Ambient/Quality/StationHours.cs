@@ -3,7 +3,7 @@ using Qingjian.Ambient.Standards;
 
 namespace Qingjian.Ambient.Quality;
 
-/// <summary>Some days of one air station, and what is suspect in them.</summary>
+/// <summary>Finds the suspect hours in some days of one air station.</summary>
 /// <param name="readings">Oldest first.</param>
 internal sealed class StationHours(IReadOnlyList<SiteReading> readings, StationReview rules, AmbientLaw standards)
 {
@@ -26,7 +26,7 @@ internal sealed class StationHours(IReadOnlyList<SiteReading> readings, StationR
             select new SuspectHours(SuspectCause.Outlying, rule.Code, [.. hours], EvaluationRules.Percentile(others, 50)),
         ];
 
-    /// <summary>The values of a day without some of its hours.</summary>
+    /// <summary>Calculates the values of a day without the given suspect hours.</summary>
     public Dictionary<string, decimal> Without(DateOnly day, IEnumerable<SuspectHours> suspects)
     {
         var held = suspects.SelectMany(each => each.Hours.Select(hour => (hour, each.Code))).ToHashSet();
@@ -38,12 +38,12 @@ internal sealed class StationHours(IReadOnlyList<SiteReading> readings, StationR
         return standards.Air(day).Body.OfDay(hours).Parts.ToDictionary(part => part.Code, part => part.Concentration);
     }
 
-    // Stations are compared without the hours that are suspect by themselves.
+    // Stations are compared without the hours that are already suspect from the station's own data.
     private Dictionary<string, decimal> Compared(DateOnly day) => compared.TryGetValue(day, out var means) ? means : compared[day] = Without(day, own[day]);
 
     private static int HourOf(DateTimeOffset at) => BeijingTime.ClockOf(at).Hour;
 
-    // Nothing tells which of the two instruments is wrong, so both values wait.
+    // There is no way to tell which of the two instruments is wrong, so both values are held for review.
     private static IEnumerable<(SuspectCause Cause, string Code, DateTimeOffset At)> Inverted(IReadOnlyList<SiteReading> readings, StationReview rules) =>
         from reading in readings
         where
@@ -59,7 +59,7 @@ internal sealed class StationHours(IReadOnlyList<SiteReading> readings, StationR
         StationReview rules
     )
     {
-        // Gases may lie at their floor for weeks. Particles do not, so there they get the longest time that any pollutant has.
+        // Gases may stay at their detection floor for weeks. Particles do not, so at the floor they are allowed the longest constant time of any pollutant.
         int? atFloor = rule.Code is AirEvaluation.FineParticles or AirEvaluation.Particles ? rules.Pollutants.Max(each => each.ConstantHours) : null;
         var series = readings
             .Where(reading => reading.Values.ContainsKey(rule.Code))

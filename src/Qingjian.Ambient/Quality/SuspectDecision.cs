@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Quality;
 
-/// <summary>What a person decided on suspect hours. The values bear its id in their history, so it can be undone as a whole.</summary>
+/// <summary>A person's decision on suspect hours. The values record its id in their history, so the decision can be undone as a whole.</summary>
 internal sealed class SuspectDecision : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
@@ -12,13 +12,13 @@ internal sealed class SuspectDecision : IDivisionScoped, IVersioned
     public DateOnly LastDay { get; init; }
     public int Hours { get; init; }
 
-    /// <summary>Their names.</summary>
+    /// <summary>The names of the factors.</summary>
     public required string Factors { get; init; }
     public required string Reason { get; init; }
     public required string ByName { get; init; }
     public DateTimeOffset At { get; init; }
 
-    /// <summary>Who undid it, when and why; null while it stands.</summary>
+    /// <summary>Who undid the decision, when and why; null if it has not been undone.</summary>
     public string? Undone { get; set; }
     public long Version { get; set; }
 }

@@ -14,7 +14,7 @@ internal enum SuspectState
     Decided,
 }
 
-/// <summary>All that waits and all that was decided at one station for one cause.</summary>
+/// <summary>The pending hours and past decisions of one station for one cause.</summary>
 /// <param name="Days">Oldest first, with the hours of this cause alone.</param>
 /// <param name="Decisions">Newest first.</param>
 internal sealed record SuspectMatter(

@@ -7,7 +7,7 @@ namespace Qingjian.Ambient.Quality;
 /// <param name="Quality">优, 良好, 轻度污染 …</param>
 /// <param name="Deciding">Names of the 定类因子.</param>
 /// <param name="Polluting">主要污染指标 with their multiples, Chinese; empty for good water.</param>
-/// <param name="Count">Days of a month, months of a year.</param>
+/// <param name="Count">The number of days behind a month's verdict, or of months behind a year's.</param>
 internal sealed record WaterVerdict(
     QualityGrade Grade,
     string Quality,
@@ -19,7 +19,7 @@ internal sealed record WaterVerdict(
     string Standard
 )
 {
-    /// <param name="Apart">Does not decide the class.</param>
+    /// <param name="Apart">Whether the factor is excluded from deciding the class.</param>
     internal sealed record Part(string Code, decimal Value, int Level, decimal? Multiple, bool Apart);
 
     /// <summary>The rounded means that were judged, with the temperature that the saturation of oxygen needs.</summary>
@@ -37,13 +37,13 @@ internal sealed class WaterEvaluation(AmbientLaw standards, QualityLaw law)
 
     public IReadOnlyList<SiteFactor> Factors(DateOnly day) => standards.Factors(SiteKind.Water, day);
 
-    /// <summary>Factor by factor.</summary>
+    /// <summary>Averages the values factor by factor.</summary>
     public static Dictionary<string, decimal> Mean(IEnumerable<IReadOnlyDictionary<string, decimal>> all) =>
         all.SelectMany(values => values)
             .GroupBy(pair => pair.Key, pair => pair.Value)
             .ToDictionary(same => same.Key, same => Math.Round(same.Key == Acidity ? WaterClasses.MeanPh(same) : same.Average(), 9));
 
-    /// <summary>The values of a day or a month without those samples that give way to automatic values of the same factor.</summary>
+    /// <summary>Returns the values of a day or a month without the manual samples that automatic values of the same factor override.</summary>
     public static List<IReadOnlyDictionary<string, decimal>> Preferred(IReadOnlyList<DayMeans> all, WaterRules rules)
     {
         var automatic = rules.AutomaticFirst.Where(code => all.Any(day => day.Values.ContainsKey(code) && !day.ByHand.Contains(code))).ToHashSet();
@@ -54,10 +54,11 @@ internal sealed class WaterEvaluation(AmbientLaw standards, QualityLaw law)
         ];
     }
 
-    /// <summary>Null where no factor that decides was measured. Values are rounded before they are judged, so class and figure agree.</summary>
+    /// <summary>Returns null if no deciding factor was measured. Values are rounded before they are judged, so the class agrees with the figure
+    /// shown.</summary>
     public WaterVerdict? OfDay(AmbientSite section, DayMeans day) => Judge(section.Lake, [day.Values], day.Day);
 
-    /// <param name="days">Those outside the period are passed over.</param>
+    /// <param name="days">Days outside the period are ignored.</param>
     public WaterVerdict? Of(AmbientSite section, QualityPeriod period, IEnumerable<DayMeans> days) =>
         Judge(
             section.Lake,
@@ -67,7 +68,7 @@ internal sealed class WaterEvaluation(AmbientLaw standards, QualityLaw law)
             period.LawDay
         );
 
-    /// <summary>The same, where it rests on enough months to be ranked and held against a target.</summary>
+    /// <summary>Evaluates the period only if it has enough months to be ranked and compared with a target.</summary>
     public WaterVerdict? Valid(AmbientSite section, QualityPeriod period, IEnumerable<DayMeans> days) =>
         Of(section, period, days) is { } water && water.Count >= Needed(period) ? water : null;
 
@@ -77,23 +78,23 @@ internal sealed class WaterEvaluation(AmbientLaw standards, QualityLaw law)
     public IEnumerable<WaterVerdict> EndedMonths(AmbientSite section, QualityPeriod year, IEnumerable<DayMeans> days) =>
         year.Months.Where(month => month.Ended).Select(month => Of(section, month, days)).OfType<WaterVerdict>();
 
-    /// <summary>Sections of a river as if they were one.</summary>
+    /// <summary>Evaluates the mean of a river's sections as if they were one section.</summary>
     public WaterVerdict? OfMean(IEnumerable<WaterVerdict> sections, DateOnly day) => Judge(false, [.. sections.Select(section => section.Means)], day);
 
-    /// <summary>The highest ranked as far as the law names them, and all that equal the last of these. Equal ones keep their order.</summary>
+    /// <summary>Takes the highest-ranked items, as many as the law specifies, plus any that tie with the last of them. Ties keep their order.</summary>
     public List<T> Leading<T, TRank>(IEnumerable<T> all, Func<T, TRank> rank, DateOnly day)
     {
         var (sorted, max) = (all.OrderByDescending(rank).ToList(), law.Rules(day).Body.MainFactors);
         return [.. sorted.TakeWhile((each, at) => at < max || Equals(rank(each), rank(sorted[max - 1])))];
     }
 
-    // Cyanide and heavy metals, then the worse class, then the greater multiple. The metals never push out what makes the class.
+    // Ranks cyanide and heavy metals first, then the worse class, then the greater multiple. The metals never displace the factor that decides the class.
     private IEnumerable<WaterVerdict.Part> MainFactors(List<WaterVerdict.Part> exceeding, DateOnly day)
     {
         var first = standards.WaterRules(day).NamedFirst;
         var named = Leading(exceeding, part => (first.Contains(part.Code), part.Level, part.Multiple), day);
         var worst = exceeding.Where(part => exceeding.TrueForAll(other => other.Level <= part.Level)).OrderByDescending(part => part.Multiple).ToList();
-        // Oxygen and pH have no multiple by which they could lose against others of the worst class.
+        // Oxygen and pH have no multiple, so they cannot be outranked by other factors of the worst class.
         return named.Union(worst.Where((part, at) => part.Multiple is null || (at == 0 && !worst.Exists(named.Contains))));
     }
 
@@ -104,7 +105,7 @@ internal sealed class WaterEvaluation(AmbientLaw standards, QualityLaw law)
             .Where(pair => factors.ContainsKey(pair.Key))
             .ToDictionary(pair => pair.Key, pair => Math.Round(pair.Value, factors[pair.Key].Decimals));
         var result = classes.Body.Of(values, lake);
-        // A pH within its range holds in every class, so alone it tells none.
+        // A pH within its range satisfies every class, so it cannot determine a class by itself.
         if (result.Grade is not { } grade || result.Parts.All(part => part.Apart || part is { Code: Acidity, Level: 1 }))
             return null;
         var parts = result

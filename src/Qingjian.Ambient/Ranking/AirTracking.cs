@@ -2,7 +2,8 @@ using Qingjian.Ambient.Quality;
 
 namespace Qingjian.Ambient.Ranking;
 
-/// <summary>Holds the air of a year so far against its targets. Winter is dirtier than summer, so the rest is expected as it was a year ago.</summary>
+/// <summary>Compares the air of the year so far with its targets. Winter is dirtier than summer, so the rest of the year is projected from the same days of
+/// last year.</summary>
 internal sealed class AirTracking(AirEvaluation evaluation, QualityLaw law)
 {
     /// <param name="days">Of this year and the one before.</param>
@@ -17,7 +18,7 @@ internal sealed class AirTracking(AirEvaluation evaluation, QualityLaw law)
         TargetTrack Particles(decimal? max, List<decimal> values, List<decimal> former)
         {
             decimal? mean = values.Count == 0 ? null : Math.Round(values.Average(), 1);
-            // Days that are deducted for sand and dust were monitored all the same.
+            // Days that are deducted for sand and dust still count as monitored.
             var monitored = mean is null ? 0 : soFar.Count(day => day.Air.Values.ContainsKey(AirEvaluation.FineParticles));
             if (Open(max, mean, monitored) is { } open)
                 return open;
@@ -62,6 +63,6 @@ internal sealed class AirTracking(AirEvaluation evaluation, QualityLaw law)
     private static List<decimal> Fine(IEnumerable<AirOfDay> days) =>
         [.. days.Where(day => day.Assessed.ContainsKey(AirEvaluation.FineParticles)).Select(day => day.Assessed[AirEvaluation.FineParticles])];
 
-    // One for each good day and nought for each other, so that their mean is the share.
+    // Gives 1 for each good day and 0 for any other, so that the mean is the share of good days.
     private List<decimal> Good(IEnumerable<AirOfDay> days) => [.. days.Where(day => day.Air.Index is not null).Select(day => evaluation.IsGood(day) ? 1m : 0m)];
 }

@@ -2,7 +2,7 @@ using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Ambient.Ranking;
 
-/// <summary>The words of a bulletin.</summary>
+/// <summary>Writes the text of a bulletin.</summary>
 internal static class BulletinPaper
 {
     private const string None = "—";

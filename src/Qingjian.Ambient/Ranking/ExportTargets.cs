@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Ranking;
 /// <summary>The targets of a year as a file, one in each row.</summary>
 internal static class ExportTargets
 {
-    /// <param name="Shown">How its figures are written.</param>
+    /// <param name="Shown">Formats the row's figures.</param>
     private sealed record Row(string Area, string? Section, string Measure, TargetTrack Track, Func<decimal?, object?> Shown);
 
     private static readonly SheetColumns<Row> Columns = new()

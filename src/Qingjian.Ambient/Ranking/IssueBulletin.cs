@@ -2,7 +2,7 @@ using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Ambient.Ranking;
 
-/// <summary>签发并公开: the paper is issued, the public and the counties read it, and those that it warns are told.</summary>
+/// <summary>签发并公开: issues the paper, makes it readable by the public and the counties, and notifies the areas that it warns.</summary>
 [Issues("QUALITY-BULLETIN")]
 internal sealed class IssueBulletin : EntityAction<QualityBulletin, EmptyRequest>
 {

@@ -19,7 +19,7 @@ internal enum QualityBulletinState
     Dropped,
 }
 
-/// <summary>环境质量通报 of a month or a year. Its figures stay as they were counted, whatever comes in later.</summary>
+/// <summary>环境质量通报 of a month or a year. Its figures stay as they were calculated, even if values arrive later.</summary>
 internal sealed class QualityBulletin : IStateful<QualityBulletinState>, IShared
 {
     public required string Id { get; init; }
@@ -39,7 +39,7 @@ internal sealed class QualityBulletin : IStateful<QualityBulletinState>, IShared
     public DateTimeOffset DraftedAt { get; init; }
     public required string DraftedByName { get; init; }
 
-    /// <summary>Everybody who worked on it, as <see cref="NameList.Of"/> writes them: none of them signs it.</summary>
+    /// <summary>Everybody who worked on the bulletin, in the format of <see cref="NameList.Of"/>. None of them may sign it.</summary>
     public string Writers { get; set; } = "";
     public DateTimeOffset StandsSince { get; set; }
     public string? Number { get; set; }

@@ -10,14 +10,14 @@ internal sealed class QualityTarget : IDivisionScoped, IVersioned
     /// <summary>Code of the area, or id of the section.</summary>
     public required string Subject { get; init; }
 
-    /// <summary>Most PM2.5 in the mean of the year, μg/m³.</summary>
+    /// <summary>The maximum annual mean of PM2.5, in μg/m³.</summary>
     public decimal? FineParticles { get; set; }
     public int? GoodDays { get; set; }
 
-    /// <summary>Worst class of the year.</summary>
+    /// <summary>The worst class allowed for the year.</summary>
     public int? WaterLevel { get; set; }
 
-    /// <summary>Area of the post that set it last, as a prefix: nobody below changes it.</summary>
+    /// <summary>The area prefix of the post that last set the target. A post of a lower area may not change it.</summary>
     public required string SetFrom { get; set; }
     public long Version { get; set; }
 }

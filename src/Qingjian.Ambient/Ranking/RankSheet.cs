@@ -2,9 +2,9 @@ using Qingjian.Ambient.Quality;
 
 namespace Qingjian.Ambient.Ranking;
 
-/// <summary>The ranks and warnings of a month or a year. A bulletin keeps one, and the public reads all of it.</summary>
+/// <summary>The ranks and warnings of a month or a year. A bulletin stores one sheet, and all of it is public.</summary>
 /// <param name="Whole">The air of the whole area.</param>
-/// <param name="Notes">By what it was judged, Chinese.</param>
+/// <param name="Notes">Notes on the standards and methods used, in Chinese.</param>
 internal sealed record RankSheet(
     string Area,
     string PeriodName,
@@ -17,10 +17,10 @@ internal sealed record RankSheet(
     IReadOnlyList<string> Notes
 )
 {
-    /// <summary>Counties may have days although the city has no station of its own.</summary>
+    /// <summary>Counties may have valid days even if the city has no station of its own.</summary>
     public bool HasAir() => Whole.Days > 0 || Air.Any(row => row.Days > 0);
 
-    /// <summary>Changes are against the same days of the year before, in percent; that of the good days in points.</summary>
+    /// <summary>Changes are relative to the same days of the previous year, in percent. The change in good days is in percentage points.</summary>
     /// <param name="Rank">Null with too few days, and where there is nobody to compare with.</param>
     /// <param name="Basis">Null in bulletins of earlier releases.</param>
     internal sealed record OfAir(
@@ -42,7 +42,7 @@ internal sealed record RankSheet(
     internal sealed record OfWater(int? Rank, string Division, string Name, decimal? Index, decimal? IndexChange, int Sections, int Good);
 
     /// <param name="Before">Its class a year earlier.</param>
-    /// <param name="CountyOnly">It counts for its county, and not for the whole area.</param>
+    /// <param name="CountyOnly">Whether the section counts only for its county and not for the whole area.</param>
     internal sealed record Section(string Name, string County, QualityGrade Grade, QualityGrade? Before, bool Good, string Polluting, bool CountyOnly = false);
 
     internal sealed record Warning(string Division, string Name, string Text);

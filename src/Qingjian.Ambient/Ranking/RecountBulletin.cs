@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Ranking;
 
-/// <summary>重新统计: takes in values and targets that came or changed since.</summary>
+/// <summary>重新统计: recalculates the figures with the values and targets that have arrived or changed since.</summary>
 internal sealed class RecountBulletin(RankCounties ranks) : EntityAction<QualityBulletin, EmptyRequest>
 {
     public override async Task<Refusal?> Execute(QualityBulletin entity, EmptyRequest request, UnitOfWork work)

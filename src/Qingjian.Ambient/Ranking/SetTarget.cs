@@ -3,12 +3,12 @@ using Qingjian.Ambient.Quality;
 
 namespace Qingjian.Ambient.Ranking;
 
-/// <summary>设定目标. What is left empty is no target.</summary>
+/// <summary>设定目标. A field that is left empty means that there is no target.</summary>
 internal static class SetTarget
 {
     private const int MaxParticles = 500;
 
-    /// <param name="Version">That the page showed; 0 where there was no target.</param>
+    /// <param name="Version">The version that the page showed; 0 if there was no target.</param>
     internal sealed record OfAir(
         string Area,
         int Year,
@@ -88,7 +88,7 @@ internal static class SetTarget
                 }
             );
         set(target);
-        // A target that was taken back binds nobody below.
+        // A target that has been cleared no longer restricts lower areas.
         target.SetFrom = target is { FineParticles: null, GoodDays: null, WaterLevel: null } ? target.Division : db.Caller.Division;
         await db.Commit(new AuditRecord("quality-target.set", "quality-target", target.Id, $"设定{change.Said}"), ct);
         live.Raise("quality-targets");

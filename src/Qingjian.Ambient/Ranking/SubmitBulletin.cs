@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Ranking;
 
-/// <summary>提交签发: whoever submits it answers for it.</summary>
+/// <summary>提交签发: the submitter shares responsibility for the bulletin and counts as one of its writers.</summary>
 internal sealed class SubmitBulletin : EntityAction<QualityBulletin, EmptyRequest>
 {
     public override Task<Refusal?> Execute(QualityBulletin entity, EmptyRequest request, UnitOfWork work)

@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Ranking;
 
-/// <summary>How a target stands.</summary>
+/// <summary>The progress towards a target.</summary>
 internal enum TargetStanding
 {
     [Label("未设目标")]
@@ -18,15 +18,15 @@ internal enum TargetStanding
     [Label("已完成", Tone.Good)]
     Met,
 
-    /// <summary>Also before the year ends, once the rest of it cannot mend it.</summary>
+    /// <summary>Also used before the year ends, once the remaining days can no longer meet the target.</summary>
     [Label("不能完成", Tone.Bad)]
     Missed,
 }
 
 /// <summary>One target against the year so far.</summary>
-/// <param name="Expected">At the end of the year.</param>
-/// <param name="Allowed">What the rest of the year may be at most: its mean, or its days that are not good.</param>
-/// <param name="Say">The same in a sentence.</param>
+/// <param name="Expected">The projected value at the end of the year.</param>
+/// <param name="Allowed">The most that the rest of the year may have: its mean concentration, or its number of days that are not good.</param>
+/// <param name="Say">These figures as a sentence.</param>
 internal sealed record TargetTrack(
     TargetStanding Standing,
     decimal? Target,

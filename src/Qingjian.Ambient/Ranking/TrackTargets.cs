@@ -14,7 +14,7 @@ internal sealed class TrackTargets(
     WaterEvaluation classes
 )
 {
-    /// <param name="FromAbove">The caller may not change it.</param>
+    /// <param name="FromAbove">Whether a higher level set the target, so that the caller may not change it.</param>
     internal sealed record OfAir(string Division, string Name, long Version, bool FromAbove, TargetTrack FineParticles, TargetTrack GoodDays);
 
     internal sealed record OfWater(string SiteId, string Division, string County, string Name, long Version, bool FromAbove, TargetTrack Level);
@@ -26,7 +26,7 @@ internal sealed class TrackTargets(
             ? await Of(area, period, await TwoYears(area, period, ct), ct)
             : why;
 
-    /// <summary>The days of the sites that count, from the beginning of the year before.</summary>
+    /// <summary>Loads the days of the sites that count, from the beginning of the previous year.</summary>
     public async Task<ILookup<string, DayMeans>> TwoYears(QualityArea area, QualityPeriod period, CancellationToken ct) =>
         QualityArea.Counted(area.Sites, await days.Of(area.Sites.Where(site => site.Purposes.EverCounts), new(period.From.Year - 1, 1, 1), period.To, ct));
 

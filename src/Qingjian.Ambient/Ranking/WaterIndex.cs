@@ -16,13 +16,13 @@ internal static class WaterIndex
             select (part.Code, Share(limit, classes.GoodUpTo - 1, part.Value))
         ).ToDictionary();
 
-    /// <summary>Null where one of the factors is missing: fewer would add up to less.</summary>
+    /// <summary>Returns null if a factor is missing, because fewer factors would give a smaller sum.</summary>
     public static decimal? Sum(IReadOnlyDictionary<string, decimal> shares, IReadOnlyList<string> codes) =>
         codes.Count > 0 && codes.All(shares.ContainsKey) ? Math.Round(codes.Sum(code => shares[code]), 2) : null;
 
     private static decimal Share(WaterClasses.Limit limit, int level, decimal value)
     {
-        // Water without any oxygen would have no end of an index.
+        // Without a minimum, water with no oxygen would have an infinite index.
         const decimal neutral = 7,
             minOxygen = 0.1m;
         return limit.Most is { } most ? value / most[level]

@@ -4,10 +4,10 @@ using Qingjian.Ambient.Standards;
 
 namespace Qingjian.Ambient.Ranking;
 
-/// <summary>Holds the months of a section against its class of the year, and names what the other months may be at most.</summary>
+/// <summary>Compares a section's months with its target class for the year, and calculates the limit that the remaining months must meet.</summary>
 internal sealed class WaterTracking(WaterEvaluation evaluation, AmbientLaw standards)
 {
-    /// <returns>Target and figure so far are levels.</returns>
+    /// <returns>A track whose target and figure so far are class levels.</returns>
     public TargetTrack Of(int? level, AmbientSite section, QualityPeriod year, IReadOnlyList<DayMeans> days)
     {
         var water = evaluation.Valid(section, year, days);

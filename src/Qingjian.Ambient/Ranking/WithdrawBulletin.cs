@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Ranking;
 
-/// <summary>撤回: the public reads number and reason, and no figures any more.</summary>
+/// <summary>撤回: the public can still read the number and the reason, but no longer the figures.</summary>
 internal sealed class WithdrawBulletin : EntityAction<QualityBulletin, ReasonRequest>
 {
     public override Task<Refusal?> Execute(QualityBulletin entity, ReasonRequest request, UnitOfWork work)

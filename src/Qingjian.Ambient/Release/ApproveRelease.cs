@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Release;
 
-/// <summary>批准发布: the figures are compared once more, and stay as they are from now on.</summary>
+/// <summary>批准发布: compares the figures once more and freezes them.</summary>
 internal sealed class ApproveRelease(ComparePlaces compare) : EntityAction<DataRelease, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(DataRelease entity, UnitOfWork work) =>

@@ -4,14 +4,14 @@ using Qingjian.Ambient.Sites;
 
 namespace Qingjian.Ambient.Release;
 
-/// <summary>Finds the sites that measure the same place, and lays their means side by side.</summary>
+/// <summary>Finds the sites that measure the same place, and compares their means.</summary>
 internal sealed class ComparePlaces(ISites sites, SiteDays siteDays, SiteLaw law, ToleranceLaw tolerances)
 {
-    /// <summary>What several departments measure; differences first.</summary>
+    /// <summary>Lists the figures that several departments measure, with the differences first.</summary>
     public async Task<List<PlaceFigures>> Shared(string? division, DaySpan days, CancellationToken ct) =>
         (await Of(division, days, minSites: 2, ct)).FindAll(each => each.Allowed is not null);
 
-    /// <summary>The same with all that one department alone measures.</summary>
+    /// <summary>Lists all figures, including those that only one department measures.</summary>
     public Task<List<PlaceFigures>> All(string? division, DaySpan days, CancellationToken ct) => Of(division, days, minSites: 1, ct);
 
     private async Task<List<PlaceFigures>> Of(string? division, DaySpan days, int minSites, CancellationToken ct)
@@ -47,7 +47,7 @@ internal sealed class ComparePlaces(ISites sites, SiteDays siteDays, SiteLaw law
         return [.. found.OrderByDescending(each => each.Differs()).ThenByDescending(each => each.Allowed is not null)];
     }
 
-    // Hours that wait for a review count here no more than in a rank.
+    // Hours pending review are left out here, as they are in the rankings.
     private async Task<IEnumerable<SiteReading>> SoundHours(List<AmbientSite> place, DaySpan days, CancellationToken ct)
     {
         var hours = await sites.Readings(place.ConvertAll(site => site.Id), SitePeriod.Hour, days.Since, days.Until, ct);
@@ -63,7 +63,8 @@ internal sealed class ComparePlaces(ISites sites, SiteDays siteDays, SiteLaw law
         return hours.Select(hour => hour with { Values = hour.Values.Where(value => !waiting.Contains((hour.SiteId, hour.At, value.Key))).ToDictionary() });
     }
 
-    // A site joins the nearest place that another department began; the bureau's sites begin theirs first, those in use before those they replaced.
+    // A site joins the nearest place whose first site belongs to another department. The bureau's sites start their places first, with sites in use before the
+    // closed sites they replaced.
     private static List<List<AmbientSite>> Places(IEnumerable<AmbientSite> ofKind, int? nearby)
     {
         var places = new List<List<AmbientSite>>();

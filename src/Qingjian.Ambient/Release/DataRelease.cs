@@ -21,14 +21,14 @@ internal enum DataReleaseState
 internal sealed class DataRelease : IStateful<DataReleaseState>
 {
     /// <param name="Key">Of the <see cref="PlaceFigures"/>.</param>
-    /// <param name="Seen">Its figures when it was explained.</param>
-    /// <param name="Holds">The site whose figure holds.</param>
+    /// <param name="Seen">The place's figures at the time of the explanation.</param>
+    /// <param name="Holds">The site whose figure is authoritative.</param>
     internal sealed record Explanation(string Key, string Seen, string Holds, string Reason, string By, DateTimeOffset At);
 
     public required string Id { get; init; }
     public required string Division { get; init; }
 
-    /// <summary>Its first day.</summary>
+    /// <summary>The first day of the month.</summary>
     public DateOnly Month { get; init; }
     public required string Title { get; init; }
     public required string DraftedBy { get; init; }
@@ -39,7 +39,7 @@ internal sealed class DataRelease : IStateful<DataReleaseState>
     public DateTimeOffset? ReleasedAt { get; set; }
     public IReadOnlyList<Explanation> Explanations { get; set; } = [];
 
-    /// <summary>As they were approved; until then they follow the values.</summary>
+    /// <summary>The figures as approved. Until approval they are calculated from the current values.</summary>
     public IReadOnlyList<PlaceFigures> Places { get; set; } = [];
     public DataReleaseState State { get; set; }
     public long Version { get; set; }

@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Release;
 /// <summary>Begins the release of a month that has ended, for the caller's area.</summary>
 internal static class DraftRelease
 {
-    /// <param name="Month">Any day of it.</param>
+    /// <param name="Month">Any day of the month.</param>
     internal sealed record Request(DateOnly Month);
 
     internal sealed record Drafted(string Id);

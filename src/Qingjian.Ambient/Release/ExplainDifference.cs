@@ -1,10 +1,10 @@
 namespace Qingjian.Ambient.Release;
 
-/// <summary>说明差异: why the departments differ, and whose figure holds. Said again, it replaces what was said.</summary>
+/// <summary>说明差异: records why the departments differ and whose figure is authoritative. A new explanation replaces the previous one.</summary>
 internal sealed class ExplainDifference(ComparePlaces compare) : EntityAction<DataRelease, ExplainDifference.Request>
 {
-    /// <param name="Key">Of the place and factor.</param>
-    /// <param name="Holds">Id of the site whose figure holds.</param>
+    /// <param name="Key">The key of the place and factor.</param>
+    /// <param name="Holds">The id of the site whose figure is authoritative.</param>
     internal sealed record Request(long Version, string Key, string Holds, [FormField("差异原因", MaxLength = 500)] string Reason) : IRequest, IHasReason;
 
     public override async Task<Refusal?> Execute(DataRelease entity, Request request, UnitOfWork work)

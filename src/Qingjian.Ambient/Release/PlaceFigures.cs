@@ -2,10 +2,10 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Release;
 
-/// <summary>One factor at one place over some days, as each department has it.</summary>
+/// <summary>One factor at one place over some days, as measured by each department.</summary>
 /// <param name="Key">The place's first site and the factor.</param>
-/// <param name="Figures">That of the bureau first.</param>
-/// <param name="Spread">The greatest figure less the least.</param>
+/// <param name="Figures">The bureau's figure comes first.</param>
+/// <param name="Spread">The highest figure minus the lowest.</param>
 /// <param name="Allowed">The spread that needs no explanation; null where only one department measures.</param>
 internal sealed record PlaceFigures(
     string Key,
@@ -18,8 +18,8 @@ internal sealed record PlaceFigures(
     decimal? Allowed
 )
 {
-    /// <param name="Values">How many it is the mean of, from <paramref name="First"/> to <paramref name="Last"/>.</param>
-    /// <param name="Metres">From the first site of the place.</param>
+    /// <param name="Values">The number of values averaged, from <paramref name="First"/> to <paramref name="Last"/>.</param>
+    /// <param name="Metres">The distance from the first site of the place.</param>
     internal sealed record Figure(
         string SiteId,
         string Site,
@@ -35,6 +35,6 @@ internal sealed record PlaceFigures(
 
     public bool Differs() => Spread > Allowed;
 
-    /// <summary>What an explanation is about: it holds no longer once one of the figures changes.</summary>
+    /// <summary>Identifies the figures that an explanation refers to. The explanation becomes outdated once any figure changes.</summary>
     public string Seen() => string.Join(';', Figures.Select(figure => FormattableString.Invariant($"{figure.SiteId}={figure.Mean}")));
 }

@@ -1,8 +1,8 @@
 namespace Qingjian.Ambient.Release;
 
-/// <summary>The figures of a place with the one that holds.</summary>
-/// <param name="Holds">The one that the explanation names; the first where they agree; null while a difference is unexplained.</param>
-/// <param name="Outdated">It was explained, and a figure has changed since.</param>
+/// <summary>The figures of a place, and which of them is authoritative.</summary>
+/// <param name="Holds">The figure that the explanation names, or the first figure if they agree. Null while a difference is unexplained.</param>
+/// <param name="Outdated">Whether a figure has changed since the difference was explained.</param>
 internal sealed record ReleaseLine(PlaceFigures Place, bool Differs, PlaceFigures.Figure? Holds, DataRelease.Explanation? Explanation, bool Outdated)
 {
     public static ReleaseLine Of(PlaceFigures place, IReadOnlyList<DataRelease.Explanation> explanations)

@@ -2,7 +2,7 @@ using static Qingjian.Ambient.Release.DataReleaseState;
 
 namespace Qingjian.Ambient.Release;
 
-/// <summary>The life of a release.</summary>
+/// <summary>The state machine of a release.</summary>
 internal static class ReleaseStateMachine
 {
     public static readonly StateMachine<DataRelease, DataReleaseState> Table = new StateMachine<DataRelease, DataReleaseState>("data-release", "统一发布")

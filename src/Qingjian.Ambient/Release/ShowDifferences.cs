@@ -3,7 +3,7 @@ using Qingjian.Ambient.Standards;
 
 namespace Qingjian.Ambient.Release;
 
-/// <summary>部门比对 over any days; the last month where none are named.</summary>
+/// <summary>部门比对 over any range of days, by default the last month.</summary>
 internal static class ShowDifferences
 {
     internal sealed record View(DateOnly From, DateOnly To, ElementLaw.Rule Rule, IReadOnlyList<ReleaseLine> Lines);

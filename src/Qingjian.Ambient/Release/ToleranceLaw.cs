@@ -4,14 +4,16 @@ using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Ambient.Release;
 
-/// <summary>How near the sites of two departments lie to be one place, and how far their figures may differ: <c>law/department-tolerance</c>.</summary>
+/// <summary>How close the sites of two departments must be to count as one place, and how far their figures may differ:
+/// <c>law/department-tolerance</c>.</summary>
 internal sealed class ToleranceLaw(IOptions<StorageOptions> storage)
 {
     internal sealed record Table(IReadOnlyList<OfElement> Sites);
 
     internal sealed record OfElement(SiteKind Element, int NearbyMetres, decimal Percent, IReadOnlyList<OfFactor> Factors)
     {
-        /// <summary>The greater of a share of the figures' mean and a fixed amount, which is the last shown digit where the law names none.</summary>
+        /// <summary>The greater of a percentage of the figures' mean and a fixed amount. If the law gives no amount, it is one unit of the last digit
+        /// shown.</summary>
         public decimal Allowed(FactorRule factor, decimal mean)
         {
             var own = Factors.FirstOrDefault(each => each.Code == factor.Code);

@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Undo;
 
 namespace Qingjian.Ambient.Release;
 
-/// <summary>Values stay once a tracing or released figures rest on them. The means of their days follow by themselves.</summary>
+/// <summary>Imported values cannot be undone once a source tracing or a release is based on them. The daily means are updated automatically.</summary>
 internal sealed class UndoValues(AmbientDb db) : UndoRule
 {
     public override string Table => "ambient_site_values";

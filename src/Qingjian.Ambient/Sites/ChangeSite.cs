@@ -2,7 +2,7 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>修改点位. Code, element and county stay: its values lie under them.</summary>
+/// <summary>修改点位. The code, element and county cannot change, because the site's values are stored under them.</summary>
 internal static class ChangeSite
 {
     internal sealed record Request(

@@ -1,12 +1,12 @@
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>Beijing days whose values are asked for, both included.</summary>
+/// <summary>A range of Beijing days whose values are requested, including both ends.</summary>
 internal readonly record struct DaySpan(DateOnly From, DateOnly To)
 {
-    /// <summary>Most days of hours that one question reads.</summary>
+    /// <summary>The most days of hourly values that one request reads.</summary>
     public const int OfHours = 366;
 
-    /// <summary>The same of samples.</summary>
+    /// <summary>The most days of samples that one request reads.</summary>
     public const int OfSamples = 20 * 366;
 
     /// <summary>No value is older.</summary>
@@ -15,7 +15,7 @@ internal readonly record struct DaySpan(DateOnly From, DateOnly To)
     public DateTimeOffset Since => BeijingTime.StartOf(From);
     public DateTimeOffset Until => BeijingTime.StartOf(To.AddDays(1));
 
-    /// <param name="usual">Days shown where no first one is named.</param>
+    /// <param name="usual">The number of days shown if no first day is given.</param>
     public static Outcome<DaySpan> Of(DateOnly? from, DateOnly to, int usual, int max)
     {
         if (to.Year is < FirstYear or > 2200 || from?.Year < FirstYear || from > to)

@@ -4,10 +4,10 @@ namespace Qingjian.Ambient.Sites;
 
 /// <summary>One factor of a kind of sites: its unit, what is possible, and how its values are averaged.</summary>
 /// <param name="Most">The greatest possible value; <paramref name="Least"/> the least.</param>
-/// <param name="Finest">No instrument gives a value between nought and this: it is one in a greater unit.</param>
-/// <param name="SentIn">Its unit in HJ 212, where that is another.</param>
-/// <param name="GramsPerMole">Of a gas: between ppb and μg/m³.</param>
-/// <param name="Names">What tables call it besides.</param>
+/// <param name="Finest">No instrument gives a value between zero and this, so such a value must be in a larger unit.</param>
+/// <param name="SentIn">The factor's unit in HJ 212, if that is different.</param>
+/// <param name="GramsPerMole">The molar mass of a gas, for converting between ppb and μg/m³.</param>
+/// <param name="Names">Other names that tables use for the factor.</param>
 internal sealed record FactorRule(
     string Code,
     string Name,
@@ -30,7 +30,7 @@ internal sealed record FactorRule(
         Never,
     }
 
-    // Beyond it a conversion could overflow.
+    // Converting a larger number could overflow.
     private const decimal Absurd = 1e15m;
 
     private static readonly string[] UsualUnits =
@@ -51,16 +51,17 @@ internal sealed record FactorRule(
         "m³/h",
     ];
 
-    /// <summary>Of a gas in the state of reference.</summary>
+    /// <summary>The molar volume of a gas in the reference state.</summary>
     public decimal LitresPerMole { get; init; }
 
-    /// <summary>What systems write where an instrument gave nothing.</summary>
+    /// <summary>Whether the number is a placeholder that systems write when an instrument gave no value.</summary>
     public static bool IsFiller(decimal number) => number is 9999 or 9999.9m or 32766 or 99999 or 999999;
 
     /// <summary>The units that a logger may send it in; none where there is no choice.</summary>
     public List<string> Units() => [.. UsualUnits.Where(unit => Ratio(unit) is not null && unit.EndsWith('L') == Unit.EndsWith('L'))];
 
-    /// <summary>A number in some unit as the house keeps it; null when the unit is none of this factor. An empty unit is its own.</summary>
+    /// <summary>Converts a number in some unit to the stored form; null when the unit is not one of this factor. An empty unit means the factor's
+    /// own.</summary>
     public SiteValue? Read(decimal number, string unit = "")
     {
         if (Ratio(unit) is not { } ratio)
@@ -73,7 +74,7 @@ internal sealed record FactorRule(
         return new(value, ratio == 1 ? null : sent, possible ? null : ValueFlaw.Impossible);
     }
 
-    /// <summary>With one decimal more than its values show; null where a mean says nothing, as of the direction of the wind.</summary>
+    /// <summary>The mean, with one more decimal than the values show. Null where a mean is meaningless, as for wind direction.</summary>
     public decimal? MeanOf(IReadOnlyCollection<decimal> values) =>
         values.Count == 0 || Averaged is Averaging.Never ? null
         : Averaged is Averaging.Energy ? NoiseLimits.Leq(values)

@@ -3,7 +3,7 @@ using Qingjian.Ambient.Standards;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>Gives a new site its purpose, whether it comes by page, import or call.</summary>
+/// <summary>Gives a new site its purpose, whether it is registered on a page, by import or through the API.</summary>
 internal sealed class FirstPurpose(AmbientDb db, StationReviewLaw law)
 {
     private static readonly (string Word, SitePurpose Purpose)[] Names =
@@ -21,7 +21,7 @@ internal sealed class FirstPurpose(AmbientDb db, StationReviewLaw law)
     /// <summary>Reads the register once, before any site is given its purpose.</summary>
     public async Task Load(CancellationToken ct) => known = await db.Sites.IgnoreQueryFilters().AsNoTracking().ToListAsync(ct);
 
-    /// <summary>A new site that counts from a day counts for nothing before it.</summary>
+    /// <summary>A new site whose purpose starts on a given day counts for no area before that day.</summary>
     public Refusal? Give(Site site, SitePurpose? stated, DateOnly? from)
     {
         site.Presumed = from is null ? Presume(site) : SitePurpose.None;
@@ -45,7 +45,7 @@ internal sealed class FirstPurpose(AmbientDb db, StationReviewLaw law)
             )
                 return SitePurpose.Micro;
         }
-        // Once a city has told its own sites from those of its counties, a new one does not join the city's unasked.
+        // Once a city has distinguished its own sites from those of its counties, a new site does not count for the city by default.
         return known.Exists(other =>
             other.Kind == site.Kind && other.Division[..4] == site.Division[..4] && other.History().EntryOn(db.Today)?.Purpose is SitePurpose.County
         )

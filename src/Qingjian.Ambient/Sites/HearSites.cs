@@ -2,8 +2,8 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>Brings the hours that the gateway has stored of the loggers of sites through the gate. Doing one twice changes nothing, so the place in the
-/// list of changes is moved after the commit.</summary>
+/// <summary>Passes the hourly values that the gateway has stored from site loggers through ValueGate. Processing an hour twice changes nothing, so the position
+/// in the list of changes is advanced after the commit.</summary>
 [Job("接收点位数采仪的小时值")]
 internal sealed class HearSites(AmbientDb db, IReadings readings, ValueGate gate, SiteLaw law, LiveSignals live) : IRecurringJob
 {
@@ -19,7 +19,7 @@ internal sealed class HearSites(AmbientDb db, IReadings readings, ValueGate gate
         var position = (await db.Database.SqlQuery<long>($"""SELECT up_to AS "Value" FROM ambient_heard""").ToListAsync(ct))[0];
         while (readings.Changes(position, ChangesAtOnce) is { Count: > 0 } changes)
         {
-            // After the changes, so that a logger set meanwhile is not passed over.
+            // The sites are read after the changes, so that a logger set up in the meantime is not skipped.
             var sites = await heard.ToDictionaryAsync(site => site.Mn!, StringComparer.OrdinalIgnoreCase, ct);
             var audits = new List<AuditRecord>();
             foreach (var hours in changes.Where(change => change.Kind is PeriodKind.Hour && sites.ContainsKey(change.Mn)).GroupBy(change => sites[change.Mn]))
@@ -61,7 +61,7 @@ internal sealed class HearSites(AmbientDb db, IReadings readings, ValueGate gate
             var unit = site.SentIn.GetValueOrDefault(sent.Code) ?? factor.SentIn ?? factor.Unit;
             if (factor.Read(number, unit) is not { } value)
                 continue;
-            // What lies above the range of the instrument counts: leaving out the worst hours would make the air look better.
+            // A value above the instrument's range counts, because leaving out the worst hours would make the air look better.
             values[sent.Code] = sent is { Flag: 'N', FlagIsState: false }
                 ? value
                 : value with
@@ -73,7 +73,7 @@ internal sealed class HearSites(AmbientDb db, IReadings readings, ValueGate gate
         return values;
     }
 
-    // Levels of noise come as Leq-Data.
+    // Noise levels arrive as Leq-Data.
     private static decimal? NumberOf(FactorReading sent) =>
         sent.Value ?? (decimal.TryParse(sent.Others.GetValueOrDefault("Data"), NumberStyles.Float, CultureInfo.InvariantCulture, out var level) ? level : null);
 }

@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>A list of sites. A row about a registered one changes it; a blank cell takes nothing away.</summary>
+/// <summary>Imports a list of sites. A row for a registered site updates it; a blank cell keeps the existing value.</summary>
 internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpose purposes, LiveSignals live) : IImportKind
 {
     private const string Code = "点位编码",
@@ -143,7 +143,7 @@ internal sealed class ImportSites(AmbientDb db, IDivisions divisions, FirstPurpo
         return cells.Close(Titles, () => Task.FromResult<AuditRecord?>(Add(site)));
     }
 
-    // Null where the row says nothing new of the purpose.
+    // Returns null if the row does not change the purpose.
     private PurposeEntry? Repurposed(Cells cells, Site known, RegisterSite.Request request, IEnumerable<string> areas)
     {
         if (request.Purpose is not { } purpose)

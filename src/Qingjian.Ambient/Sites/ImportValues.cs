@@ -21,7 +21,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
 
     private static readonly Dictionary<string, string> Titles = new() { ["rows"] = At };
 
-    // With the hours by which the period begins before the time in the file.
+    // Each meaning has the number of hours by which the period starts before the time in the file.
     private static readonly (string, (SitePeriod Period, int Back))[] Meanings =
     [
         ("小时开始", (SitePeriod.Hour, 0)),
@@ -106,7 +106,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             if (read.Count == 0)
                 cells.Note(At, "这一行没有数值，不写入。");
             var before = await Stored(site, period, at);
-            // An export shows a value as a review left it.
+            // An export shows a value as the review left it, so an identical value is not a change.
             var news = read.FindAll(each =>
                 before is null
                 || (
@@ -127,7 +127,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
                 cells.Fault(At, "这个时间已经有数据，数值不同；要按文件更改，请勾选“更改已登记的内容”。");
             return cells.Close(Titles, Take) with { Changes = news.Count > 0 && replaced.Count == 0 ? null : replaced };
 
-            // The record of the import says it for all its rows.
+            // The import's own audit record covers all its rows.
             async Task<AuditRecord?> Take()
             {
                 var entry = new ValueEntry(ValueWay.File, db.Caller.Name, db.Now, row.Place(), news.ToDictionary(each => each.Code, each => each.Value));
@@ -136,7 +136,7 @@ internal sealed class ImportValues(SiteKind kind, AmbientDb db, ValueGate gate, 
             }
         }
 
-        // Files run through time, so one month of each site is kept at hand.
+        // Files are ordered by time, so one month of each site is cached.
         async Task<SiteValues?> Stored(Site site, SitePeriod period, DateTimeOffset at)
         {
             var day = BeijingTime.DayOf(at);

@@ -3,10 +3,10 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>The register. Its export has the headings of the import, so it can be edited and brought back.</summary>
+/// <summary>The list of sites. Its export has the headings of the import, so it can be edited and imported again.</summary>
 internal static class ListSites
 {
-    /// <param name="LatestAt">Start of the last period of which something came.</param>
+    /// <param name="LatestAt">The start of the last period for which values arrived.</param>
     internal sealed record Row(
         string Id,
         string Code,
@@ -26,10 +26,10 @@ internal static class ListSites
         DateTimeOffset? LatestAt
     )
     {
-        /// <summary>For its column; no field of the answer.</summary>
+        /// <summary>Used only for its column; not a field of the response.</summary>
         internal string? DivisionName { get; init; }
 
-        /// <summary>As it is today.</summary>
+        /// <summary>The purpose as of today.</summary>
         public SitePurpose? Purpose { get; init; }
         public DateOnly? PurposeFrom { get; init; }
 

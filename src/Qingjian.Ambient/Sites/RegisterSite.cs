@@ -24,7 +24,7 @@ internal static class RegisterSite
     {
         public string PlainCode() => UserInput.Narrow(Code).ToUpperInvariant();
 
-        /// <summary>What is wrong with it, whether the site is new or changed.</summary>
+        /// <summary>Validates the request for a new or a changed site.</summary>
         public Refusal? Fault(IDivisions divisions, string area)
         {
             if (FormFields.Validate(this) is { } fault)
@@ -60,12 +60,12 @@ internal static class RegisterSite
                 }
             );
 
-        /// <summary>Sets all that may change.</summary>
+        /// <summary>Copies all changeable fields to the site.</summary>
         public Site Onto(Site site)
         {
             (site.Name, site.Level, site.Longitude, site.Latitude, site.Zone) = (UserInput.Line(Name), Level, Longitude, Latitude, Zone);
             (site.Keeper, site.Method, site.Lake) = (UserInput.Line(Keeper), UserInput.Line(Method), Lake && Kind is SiteKind.Water);
-            // 生态环境局 must not become a department whose sites do not count.
+            // A name such as 生态环境局 must not be treated as another department, whose sites would not count.
             site.Department = Department.Contains(Site.OwnDepartment, StringComparison.Ordinal) ? Site.OwnDepartment : UserInput.Line(Department);
             return site;
         }

@@ -2,11 +2,11 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>判为无效, 恢复有效: with a reason, over a stretch of time. Only what a review took out can be restored by one.</summary>
+/// <summary>判为无效, 恢复有效: voids or restores values over a time range, with a reason. A review can restore only values that a review voided.</summary>
 internal static class ReviewValues
 {
     /// <param name="From">Start of the first period.</param>
-    /// <param name="To">Start of the last.</param>
+    /// <param name="To">Start of the last period.</param>
     /// <param name="Codes">Factors; none means all.</param>
     internal sealed record Request(
         SitePeriod Period,
@@ -17,7 +17,7 @@ internal static class ReviewValues
         IReadOnlyList<string>? Codes = null
     );
 
-    /// <param name="Values">How many it changed.</param>
+    /// <param name="Values">The number of values changed.</param>
     internal sealed record Reviewed(int Values);
 
     public static async Task<Outcome<Reviewed>> Handle(

@@ -2,7 +2,7 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>Another system sends values of a site. All are taken or none; one that is impossible is kept and does not count.</summary>
+/// <summary>Receives a site's values from another system. Either all are accepted or none. An impossible value is stored but does not count.</summary>
 internal static class SendValues
 {
     private const int MaxRows = DaySpan.OfHours * 24;
@@ -15,7 +15,7 @@ internal static class SendValues
     [StableSchema("SiteValuesRequest")]
     internal sealed record Request(IReadOnlyList<Row> Rows, SitePeriod Period = SitePeriod.Hour);
 
-    /// <param name="Impossible">Values that were kept and do not count.</param>
+    /// <param name="Impossible">The values that were stored but do not count.</param>
     [StableSchema("SiteValuesResult")]
     internal sealed record Taken(IReadOnlyList<Flawed> Impossible);
 

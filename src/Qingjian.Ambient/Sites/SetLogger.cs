@@ -2,16 +2,16 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>Gives a site its logger, changes it, or takes it away.</summary>
+/// <summary>Sets, changes or removes a site's logger.</summary>
 internal static class SetLogger
 {
     private const int LongestMn = 32,
         LongestPassword = 64;
 
-    /// <param name="Mn">As its packets have it; empty takes the logger away.</param>
+    /// <param name="Mn">The MN as it appears in the packets; empty removes the logger.</param>
     /// <param name="Password">PW; null leaves the stored one as it is.</param>
-    /// <param name="LabelsEnd">It labels hours by their end.</param>
-    /// <param name="Units">By code of the factor, where it does not send in the unit of HJ 212.</param>
+    /// <param name="LabelsEnd">Whether the logger labels hours by their end.</param>
+    /// <param name="Units">The units by factor code, where the logger does not use the HJ 212 unit.</param>
     internal sealed record Request(long Version, string Mn, string? Password = null, bool LabelsEnd = false, IReadOnlyDictionary<string, string>? Units = null) : IRequest;
 
     public static async Task<Refusal?> Handle([ById<AmbientDb>(ChecksVersion = true)] Site site, Request request, AmbientDb db, SiteLaw law, IStations stations, SecretBox secrets, LiveSignals live, CancellationToken ct)
@@ -26,7 +26,7 @@ internal static class SetLogger
         {
             if (Fault(mn, password, request, site, law.Of(site.Kind)) is { } fault)
                 return fault;
-            // Another program of the house may have registered it a moment ago.
+            // Another process of the installation may have registered this MN a moment ago.
             await stations.Refresh(ct);
             if (stations.Find(mn) is { } other && other.MonitorId != site.Id)
                 return Refusal.OfField("site-mn-known", "mn", $"MN {mn}已登记在企业或者其他点位，同一MN不能重复登记，请核对设备。");

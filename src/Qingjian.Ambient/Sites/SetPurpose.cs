@@ -2,7 +2,7 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>设定评价用途 of one site or many, and 撤回 of an entry that was a slip. Entries are never removed.</summary>
+/// <summary>设定评价用途 of one site or many, and 撤回 of an entry made by mistake. Entries are never removed.</summary>
 internal static class SetPurpose
 {
     private const int Max = 1000;
@@ -14,7 +14,7 @@ internal static class SetPurpose
         [FormField("起始日期", Optional = true, Hint = "不填为从一开始就如此，以往的排名随之重算。")] DateOnly? From = null
     );
 
-    /// <param name="Entry">Its place among the site's entries, from 0.</param>
+    /// <param name="Entry">The entry's zero-based index among the site's entries.</param>
     internal sealed record Withdrawal(long Version, int Entry, [FormField("理由", MaxLength = 500)] string Reason) : IRequest;
 
     public static async Task<Refusal?> Handle([Validated] Request request, AmbientDb db, LiveSignals live, CancellationToken ct)
@@ -29,7 +29,7 @@ internal static class SetPurpose
         var divisions = await Divisions(db, ct);
         if (sites.Select(site => Bar(site, entry, db, divisions) ?? site.NeedsDay(entry.From, db.Today)).FirstOrDefault(bar => bar is not null) is { } why)
             return why;
-        // What is sent twice is entered once.
+        // A request that is sent twice adds only one entry.
         foreach (var site in sites.Where(site => site.Purposes is not [.., var last] || last with { At = entry.At } != entry))
         {
             db.Attach(site);

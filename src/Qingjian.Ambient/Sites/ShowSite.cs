@@ -3,10 +3,10 @@ using Qingjian.Ambient.Standards;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>The head of the page of one site.</summary>
+/// <summary>Reads the header of a site's page.</summary>
 internal static class ShowSite
 {
-    /// <param name="Rule">What judges it today; null where nothing does.</param>
+    /// <param name="Rule">The standard by which the site is judged today; null if there is none.</param>
     /// <param name="SystemType">ST of its logger; null where HJ 212 has none for its kind.</param>
     /// <param name="Sending">The factors that a logger may send in one of several units.</param>
     internal sealed record View(
@@ -21,7 +21,7 @@ internal static class ShowSite
     );
 
     /// <param name="Standard">The unit of HJ 212.</param>
-    /// <param name="Unit">That of this site's logger.</param>
+    /// <param name="Unit">The unit that this site's logger uses.</param>
     internal sealed record Sent(string Code, string Name, string Standard, string Unit, IReadOnlyList<string> Units);
 
     public static async Task<Outcome<View>> Handle(string id, AmbientDb db, SiteLaw law, ElementLaw standards, CancellationToken ct)

@@ -2,22 +2,22 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>The values of one site over some days, those that do not count too; and where those of one period came from.</summary>
+/// <summary>Reads the values of one site over some days, including those that do not count, and the origin of one period's values.</summary>
 internal static class ShowValues
 {
     private const int UsualDays = 7;
 
-    /// <summary>Without a period, hours where it has any. Without days, those up to its latest value.</summary>
+    /// <summary>The period defaults to hours if the site has any. The days default to those up to its latest value.</summary>
     internal sealed record Asked(Word<SitePeriod>? Period = null, DateOnly? From = null, DateOnly? To = null);
 
     /// <param name="EveryHours">How often a value is due; null where none is.</param>
     /// <param name="Rows">Oldest first.</param>
     internal sealed record Course(SitePeriod Period, DateOnly From, DateOnly To, int? EveryHours, IReadOnlyList<Column> Factors, IReadOnlyList<Row> Rows);
 
-    /// <param name="Captured">Of the periods that were <paramref name="Due"/>, those with a value that counts.</param>
+    /// <param name="Captured">How many of the <paramref name="Due"/> periods have a value that counts.</param>
     internal sealed record Column(string Code, string Name, string Unit, int Decimals, decimal? Mean, int Captured, int Due);
 
-    /// <param name="Changed">A value of it was replaced or reviewed.</param>
+    /// <param name="Changed">Whether a value in the row was replaced or reviewed.</param>
     internal sealed record Row(DateTimeOffset At, IReadOnlyList<ValueWay> Ways, bool Changed, IReadOnlyDictionary<string, Cell> Values);
 
     internal sealed record Cell(decimal? Number, string? Sent, ValueFlaw? Flaw);
@@ -36,7 +36,7 @@ internal static class ShowValues
                 row.Values.GetValueOrDefault(factor.Code) is { } cell ? (object?)cell.Flaw?.InChinese() ?? cell.Number : null
             );
         columns["ways"] = new("来源", row => string.Join('、', row.Ways.Select(way => way.InChinese())));
-        // By these two the table can be imported again.
+        // These two columns allow the table to be imported again.
         columns["site"] = new("点位", _ => $"{site.Code} {site.Name}", 22);
         columns["meaning"] = new("时间含义", _ => course.Period is SitePeriod.Hour ? "小时开始" : "手工采样", 12);
         var audit = new AuditRecord("site.export-values", "site", site.Id, $"导出{site.Name}的数据 {course.Rows.Count} 条");
@@ -50,7 +50,7 @@ internal static class ShowValues
         );
     }
 
-    /// <summary>All that was sent or said of one period, oldest first.</summary>
+    /// <summary>Lists every submission and review of one period, oldest first.</summary>
     public static async Task<Outcome<List<Origin>>> Origins(
         string id,
         Word<SitePeriod> period,
@@ -68,7 +68,7 @@ internal static class ShowValues
         var period = asked.Period?.Value ?? (await own.AnyAsync(row => row.Period == SitePeriod.Hour, ct) ? SitePeriod.Hour : SitePeriod.Sample);
         own = own.Where(row => row.Period == period);
         var (first, latest) = (await own.MinAsync(row => (DateTimeOffset?)row.At, ct), await own.MaxAsync(row => (DateTimeOffset?)row.At, ct));
-        // The hours of a station that fell silent are shown up to today: that is what its page has to say.
+        // The hours of a station that stopped sending are shown up to today, so that its page reveals the gap.
         var last = asked.To ?? BeijingTime.DayOf(site.Closed || period is SitePeriod.Sample ? latest ?? db.Now : db.Now);
         var (usual, max) = period is SitePeriod.Hour ? (UsualDays, DaySpan.OfHours) : (DaySpan.OfSamples / 4, DaySpan.OfSamples);
         if (!DaySpan.Of(asked.From, last, usual, max).Try(out var days, out var why))

@@ -9,7 +9,7 @@ internal sealed class Site : IDivisionScoped, IVersioned
     /// <summary>The department whose sites count in evaluations.</summary>
     public const string OwnDepartment = "生态环境";
 
-    /// <summary>Of live signals, for sites and their values.</summary>
+    /// <summary>The live signal topic for sites and their values.</summary>
     public const string Topic = "sites";
 
     private const int CountyDigits = 6;
@@ -31,11 +31,11 @@ internal sealed class Site : IDivisionScoped, IVersioned
     public string Method { get; set; } = "";
     public SiteZone? Zone { get; set; }
 
-    /// <summary>Its purpose on the days for which nobody has stated one.</summary>
+    /// <summary>The default purpose, for days on which no purpose entry applies.</summary>
     public SitePurpose Presumed { get; set; }
     public IReadOnlyList<PurposeEntry> Purposes { get; set; } = [];
 
-    /// <summary>Of its logger, in capitals; null without one.</summary>
+    /// <summary>The MN of the site's logger, in upper case; null if it has no logger.</summary>
     public string? Mn { get; set; }
 
     [Encrypted("数采仪的密码和密钥", ByBox = true)]
@@ -48,20 +48,20 @@ internal sealed class Site : IDivisionScoped, IVersioned
     public IReadOnlyDictionary<string, string> SentIn { get; set; } = new Dictionary<string, string>();
     public long Version { get; set; }
 
-    /// <summary>A county is ranked by the sites of higher levels, so it does not change them nor take out their values.</summary>
+    /// <summary>A county is ranked by the sites of higher levels, so it may not change those sites or void their values.</summary>
     public Refusal? NotKeptBy(Caller caller) =>
         caller.Division.Length >= CountyDigits && Level is not SiteLevel.County
             ? Refusal.Of("site-level", $"{Name}是{Level.InChinese()}点位，请由上级办理。")
             : null;
 
-    /// <summary>It fills the gaps of such a site, and replaces nothing.</summary>
+    /// <summary>A county may fill gaps at a higher-level site, but may not replace its values.</summary>
     public Refusal? NotCorrectedBy(Caller caller) =>
         NotKeptBy(caller) is null ? null : Refusal.Of("site-level", $"{Name}是{Level.InChinese()}点位，已有的数值请由上级更正；这里只能补报还没有的。");
 
-    /// <summary>Other departments measure by their own methods, so their sites stand only for themselves.</summary>
+    /// <summary>Other departments measure by their own methods, so their sites never count for an area.</summary>
     public PurposeHistory History() => new(Kind is SiteKind.Air or SiteKind.Water && Department == OwnDepartment ? Presumed : null, Purposes);
 
-    /// <summary>Why the caller may not give it this purpose, or withdraw that; null when he may.</summary>
+    /// <summary>Checks that the caller may give the site this purpose, or withdraw that purpose.</summary>
     public Refusal? NotPurposedBy(Caller caller, SitePurpose purpose, DateOnly? from)
     {
         if (History().Presumed is null)
@@ -75,20 +75,20 @@ internal sealed class Site : IDivisionScoped, IVersioned
             : null;
     }
 
-    /// <summary>A county that is ranked against others does not choose which of its registered sites count.</summary>
-    /// <param name="divisions">Of all sites of the installation.</param>
+    /// <summary>A county that is ranked against others may not choose which of its registered sites count.</summary>
+    /// <param name="divisions">The divisions of all sites in the installation.</param>
     public Refusal? NotRepurposedBy(Caller caller, IEnumerable<string> divisions) =>
         caller.Division.Length >= CountyDigits && divisions.Any(division => !division.StartsWith(caller.Division, StringComparison.Ordinal))
             ? Refusal.OfField("site-purpose-city", "purpose", $"{Name}的评价用途关系到区县排名，请由市级更改。")
             : null;
 
-    /// <summary>Giving a site to another department takes it out of all figures, past ones too, and so is a change of its purpose.</summary>
+    /// <summary>Handing a site to another department removes it from all figures, including past ones, so it counts as a change of purpose.</summary>
     public Refusal? NotHandedOverBy(Caller caller, string department, IEnumerable<string> divisions) =>
         department != OwnDepartment && History().EverCounts && NotRepurposedBy(caller, divisions) is not null
             ? Refusal.OfField("site-purpose-city", "department", $"{Name}的监测部门关系到区县排名，请由市级更改。")
             : null;
 
-    /// <summary>A purpose without a day would not displace one that has a day, and so change nothing today.</summary>
+    /// <summary>A purpose without a start day would not override a purpose that has one, so it would change nothing today.</summary>
     public Refusal? NeedsDay(DateOnly? from, DateOnly today) =>
         from is null && History().EntryOn(today)?.From is not null
             ? Refusal.OfField("site-purpose-day", "from", $"{Name}现在的用途有起始日期，请填写新用途从哪一天起算，或者先撤回那一条。")

@@ -3,7 +3,7 @@ using Qingjian.Ambient.Standards;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>The one way by which sites and their values are read.</summary>
+/// <summary>The single entry point for reading sites and their values.</summary>
 internal sealed class SiteDirectory(AmbientDb db, AmbientLaw law) : ISites
 {
     public async Task<IReadOnlyList<AmbientSite>> All(CancellationToken ct) =>

@@ -3,11 +3,11 @@ using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>All that <c>law/site-factors</c> says today of how values come in.</summary>
+/// <summary>The current rules of <c>law/site-factors</c> for incoming values.</summary>
 internal sealed class SiteLaw(IOptions<StorageOptions> storage, TimeProvider clock)
 {
     /// <param name="SystemType">ST of HJ 212; null where it has none.</param>
-    /// <param name="EveryHours">How often an automatic station of this kind measures; null where samples are the rule.</param>
+    /// <param name="EveryHours">How often an automatic station of this kind measures; null for kinds that are normally sampled by hand.</param>
     internal sealed record Network(SiteKind Element, IReadOnlyList<FactorRule> Factors, string? SystemType = null, int? EveryHours = null)
     {
         public FactorRule? Find(string code) => Factors.FirstOrDefault(factor => factor.Code == code);

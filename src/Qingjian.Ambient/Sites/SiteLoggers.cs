@@ -8,7 +8,7 @@ internal sealed class SiteLoggers(MainDatabase database, SiteLaw law, SecretBox 
 {
     private sealed record Row(string Id, string Mn, string Name, string Division, SiteKind Kind, bool Closed, string SealedPassword, bool LabelsEnd);
 
-    // Sites are never removed, and their versions only grow.
+    // The sum of the versions works as a change stamp, because sites are never removed and their versions only increase.
     public async Task<long> Stamp(CancellationToken ct) =>
         (await database.Rows("SELECT CAST(coalesce(sum(version), 0) AS BIGINT) FROM ambient_site", row => row.GetInt64(0), ct))[0];
 

@@ -3,7 +3,7 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>What one site measured in one period, with all that was ever sent or said of it.</summary>
+/// <summary>What one site measured in one period, with the full history of submissions and reviews.</summary>
 internal sealed class SiteValues : IDivisionScoped, IVersioned
 {
     public required string SiteId { get; init; }
@@ -14,18 +14,18 @@ internal sealed class SiteValues : IDivisionScoped, IVersioned
     /// <summary>The values that count now.</summary>
     public required IReadOnlyDictionary<string, decimal> Measured { get; set; }
 
-    /// <summary>Oldest first; they are only added to.</summary>
+    /// <summary>Oldest first; append-only.</summary>
     public IReadOnlyList<ValueEntry> Entries { get; set; } = [];
     public long Version { get; set; }
 
-    /// <summary>How a factor stands now, whether it counts or not.</summary>
+    /// <summary>The current value of a factor, whether or not it counts.</summary>
     public SiteValue? Present(string code) => Last(code, _ => true);
 
-    /// <summary>What brought the value of a factor, whatever a review said of it since.</summary>
+    /// <summary>Finds the entry that supplied a factor's value, ignoring later reviews.</summary>
     public ValueEntry? SourceOf(string code) => Entries.LastOrDefault(entry => entry.Way is not ValueWay.Review && entry.Values.ContainsKey(code));
 
-    /// <summary>Whether a value that comes in says something new. The same again does not, so it stays void where it was declared so; and what a logger
-    /// repeats does not undo a correction.</summary>
+    /// <summary>Whether an incoming value differs from the last one received. A repeated value is not new, so it stays void if a review voided it, and a value
+    /// that a logger repeats does not undo a correction.</summary>
     public bool IsNews(ValueWay way, string code, SiteValue value) =>
         Last(code, entry => way is ValueWay.Logger ? entry.Way is ValueWay.Logger : entry.Way is not ValueWay.Review) is not { } last
         || (last.Number, last.Flaw) != (value.Number, value.Flaw);
@@ -41,8 +41,8 @@ internal sealed class SiteValues : IDivisionScoped, IVersioned
         (Measured, Entries) = (counting, [.. Entries, entry]);
     }
 
-    /// <summary>审核: enters what a person says of some factors that the period has.</summary>
-    /// <param name="valid">Null takes a review back.</param>
+    /// <summary>审核: records a person's review of some of the period's factors.</summary>
+    /// <param name="valid">Null undoes a review.</param>
     public void Review(IReadOnlyCollection<string> codes, bool? valid, string by, DateTimeOffset at, string reason, string? decisionId = null)
     {
         var values = codes.ToDictionary(code => code, code => Present(code)! with { Flaw = valid is false ? ValueFlaw.Void : null, Confirmed = valid is true });
@@ -54,10 +54,10 @@ internal sealed class SiteValues : IDivisionScoped, IVersioned
         Entries.LastOrDefault(entry => among(entry) && entry.Values.ContainsKey(code))?.Values[code];
 }
 
-/// <summary>Values of one period that came together.</summary>
+/// <summary>Values of one period that arrived together.</summary>
 /// <param name="By">A person, or the MN of a logger.</param>
 /// <param name="Note">The row of a file, the id of a packet, the number of a sample, the reason of a review.</param>
-/// <param name="DecisionId">Of a review that decided on suspect hours.</param>
+/// <param name="DecisionId">Set for a review that decided on suspect hours.</param>
 internal sealed record ValueEntry(
     ValueWay Way,
     string By,
@@ -68,7 +68,7 @@ internal sealed record ValueEntry(
 );
 
 /// <param name="Number">In the unit of its factor.</param>
-/// <param name="Sent">As it came, where that is more than this number: another unit, a sign, a flag.</param>
+/// <param name="Sent">The text as received, if it holds more than the number: another unit, a sign or a flag.</param>
 /// <param name="Flaw">Why it does not count; null when it does.</param>
 /// <param name="Confirmed">A person declared it valid, so it is no longer suspect.</param>
 internal sealed record SiteValue(

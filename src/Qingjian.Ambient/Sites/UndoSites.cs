@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Undo;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>A site stays once it has values or a target.</summary>
+/// <summary>An imported site cannot be undone once it has values or a target.</summary>
 internal sealed class UndoSites : UndoRule
 {
     public override string Table => "ambient_site";
@@ -19,7 +19,7 @@ internal sealed class UndoSites : UndoRule
     public override string PathOf(ImportedRecord record) => $"/sites/{record.As<Site>().Id}";
 }
 
-/// <summary>The plan of cuts names an enterprise by its own id.</summary>
+/// <summary>An imported enterprise cannot be undone once it is in the emission cut plan, whose rows use the enterprise's id.</summary>
 internal sealed class UndoEnterpriseOfCuts : UndoRule
 {
     public override string Table => "registry_enterprise";

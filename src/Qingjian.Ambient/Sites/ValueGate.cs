@@ -2,10 +2,10 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Sites;
 
-/// <summary>The one way in for values, from the interface, from files and from loggers. It changes rows; whoever calls it commits.</summary>
+/// <summary>The single entry point for values from the API, files and loggers. It changes rows; the caller commits.</summary>
 internal sealed class ValueGate(AmbientDb db)
 {
-    /// <summary>Why a site takes no value of this time; null when it does.</summary>
+    /// <summary>Checks that the site accepts a value for this time.</summary>
     public Refusal? Bar(Site site, SitePeriod period, DateTimeOffset at) =>
         site.Closed ? Refusal.Of("site-closed", $"点位{site.Name}已经停用，不再接收数据；仍在监测的请先恢复使用。")
         : at.Year < DaySpan.FirstYear || at.Year > db.Now.Year + 1 ? Refusal.OfField("site-year", "rows", $"时间的年份是{at.Year}，请核对。")
@@ -13,8 +13,8 @@ internal sealed class ValueGate(AmbientDb db)
             ? Refusal.OfField("site-time", "rows", $"时间{BeijingTime.ClockOf(at):yyyy-MM-dd HH:mm}还没有到，或者不是整点，请改正。")
         : null;
 
-    /// <summary>Enters what is new of each entry under the start of its period.</summary>
-    /// <returns>How many entries said something new.</returns>
+    /// <summary>Stores the new values of each entry under the start of its period.</summary>
+    /// <returns>The number of entries that contained a new value.</returns>
     public async Task<int> Admit(Site site, SitePeriod period, IReadOnlyList<(DateTimeOffset At, ValueEntry Entry)> arrivals, CancellationToken ct)
     {
         if (arrivals.Count == 0)
@@ -45,7 +45,7 @@ internal sealed class ValueGate(AmbientDb db)
         return entered;
     }
 
-    /// <summary>Whether one of them would take the place of another value.</summary>
+    /// <summary>Whether any of the entries would replace an existing value.</summary>
     public async Task<bool> Replaces(Site site, SitePeriod period, IReadOnlyList<(DateTimeOffset At, ValueEntry Entry)> arrivals, CancellationToken ct)
     {
         var kept = await Kept(site.Id, period, Key(arrivals.Min(each => each.At)), Key(arrivals.Max(each => each.At)), ct);
@@ -55,7 +55,7 @@ internal sealed class ValueGate(AmbientDb db)
         );
     }
 
-    // As the store gives it back: rows at hand are told apart by their offset too.
+    // Converts a time to the form that the store returns, because tracked rows are also distinguished by their offset.
     private static DateTimeOffset Key(DateTimeOffset at) => DateTimeOffset.FromUnixTimeMilliseconds(at.ToUnixTimeMilliseconds());
 
     private async Task<Dictionary<DateTimeOffset, SiteValues>> Kept(
@@ -66,7 +66,7 @@ internal sealed class ValueGate(AmbientDb db)
         CancellationToken ct
     )
     {
-        // A long table brings the factors of one period one by one, before any is written.
+        // A table with one row per factor supplies the factors of a period one by one, before any is saved.
         if (first == last)
             return await db.Values.FindAsync([siteId, period, first], ct) is { } only ? new() { [first] = only } : [];
         return await db

@@ -27,7 +27,7 @@ internal static partial class ValueText
         "C",
     ];
 
-    // From north over east, in sixteenths.
+    // The 16 compass points, clockwise from north.
     private static readonly string[] Winds =
     [
         "N 北",
@@ -48,8 +48,8 @@ internal static partial class ValueText
         "NNW 北西北 北北西 西北偏北",
     ];
 
-    /// <summary>Null where the cell has no value, or a fault now.</summary>
-    /// <param name="beside">Unit of a number that stands without one.</param>
+    /// <summary>Returns null if the cell has no value or an error was reported for it.</summary>
+    /// <param name="beside">The unit of a number that is written without one.</param>
     public static SiteValue? Read(Cells cells, string title, FactorRule factor, string beside)
     {
         var text = UserInput.Narrow(cells.Text(title));

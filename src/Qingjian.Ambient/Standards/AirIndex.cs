@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Standards;
 
-/// <summary>Over which time a concentration is a mean.</summary>
+/// <summary>The averaging period of a concentration.</summary>
 internal enum AirMean
 {
     Hour,
@@ -11,9 +11,9 @@ internal enum AirMean
 /// <summary>空气质量指数 by HJ 633, as <c>law/air-index</c> says. Concentrations are in μg/m³, CO in mg/m³.</summary>
 /// <param name="Steps">The indices that the breakpoints of each scale stand for.</param>
 /// <param name="DayHours">Hours that the mean of a day needs.</param>
-/// <param name="EightHourHours">Hours that a mean of eight needs.</param>
-/// <param name="DayEightHourMeans">Means of eight hours that the greatest of a day needs.</param>
-/// <param name="PartialAbove">An index of fewer than all pollutants holds only above this.</param>
+/// <param name="EightHourHours">The number of hours that an eight-hour mean needs.</param>
+/// <param name="DayEightHourMeans">The number of eight-hour means that a daily maximum needs.</param>
+/// <param name="PartialAbove">An index calculated from only some of the pollutants is valid only above this value.</param>
 internal sealed record AirIndex(
     IReadOnlyList<int> Steps,
     IReadOnlyList<AirIndex.Scale> Scales,
@@ -25,10 +25,10 @@ internal sealed record AirIndex(
 )
 {
     /// <param name="Breakpoints">One for each step, as far as the scale goes.</param>
-    /// <param name="Beyond">The index above the last of them; null where the mean of another time is to be taken.</param>
+    /// <param name="Beyond">The index above the last breakpoint; null if another averaging period applies there.</param>
     internal sealed record Scale(string Code, AirMean Mean, int Decimals, IReadOnlyList<decimal> Breakpoints, int? Beyond);
 
-    /// <param name="UpTo">Greatest index of it.</param>
+    /// <param name="UpTo">The highest index of the grade.</param>
     /// <param name="Colour">#rrggbb.</param>
     internal sealed record Grade(int Level, string Name, int UpTo, string Colour);
 
@@ -46,7 +46,7 @@ internal sealed record AirIndex(
 
     public Grade GradeOf(int index) => Grades.First(grade => index <= grade.UpTo);
 
-    /// <summary>IAQI, rounded up. Null beyond a scale that hands over to another, and where the pollutant has no scale for that mean.</summary>
+    /// <summary>IAQI, rounded up. Null above a scale where another scale applies, and if the pollutant has no scale for that averaging period.</summary>
     public Part? PartOf(string code, AirMean mean, decimal concentration)
     {
         if (Scales.FirstOrDefault(each => each.Code == code && each.Mean == mean) is not { } scale)
@@ -63,7 +63,7 @@ internal sealed record AirIndex(
 
     /// <summary>实时报. Particles have no scale for hours and take that of the day.</summary>
     /// <param name="values">Of the hour, by code.</param>
-    /// <param name="dayMeans">Of the last 24 hours, for SO2 beyond its scale of 2012; without them the hour's own value stands in.</param>
+    /// <param name="dayMeans">The means of the last 24 hours, for SO2 above its 2012 scale. Without them, the hour's own value is used.</param>
     public Result OfHour(IReadOnlyDictionary<string, decimal> values, IReadOnlyDictionary<string, decimal>? dayMeans = null) =>
         Sum(
             Codes

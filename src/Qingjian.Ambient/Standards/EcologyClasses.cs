@@ -11,10 +11,10 @@ internal sealed record EcologyClasses(
     int GoodUpTo
 )
 {
-    /// <param name="TakenFrom">Of what harms: it counts as this less its value.</param>
+    /// <param name="TakenFrom">For a harmful factor: the factor counts as this number minus its value.</param>
     internal sealed record Share(string Code, decimal Weight, decimal? TakenFrom = null);
 
-    /// <summary>The index as it was reported, else from all its parts; null when one is missing.</summary>
+    /// <summary>The index as reported, or else calculated from all its parts; null if a part is missing.</summary>
     public decimal? IndexOf(IReadOnlyDictionary<string, decimal> values) =>
         values.TryGetValue(Code, out var reported) ? reported
         : Weights.All(share => values.ContainsKey(share.Code))

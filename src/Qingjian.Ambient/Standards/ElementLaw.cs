@@ -7,7 +7,7 @@ namespace Qingjian.Ambient.Standards;
 internal sealed class ElementLaw(IOptions<StorageOptions> storage, AmbientLaw ambient)
 {
     /// <summary>A version of a standard as pages name it.</summary>
-    /// <param name="Digest">Address of its file among the rules.</param>
+    /// <param name="Digest">The hash that identifies its law file.</param>
     internal sealed record Rule(string Title, string Document, DateOnly From, string Trust, string Digest)
     {
         public static Rule Of<T>(LawVersion<T> version) => new(version.Title, version.Document, version.From, version.Trust, version.Sha256);

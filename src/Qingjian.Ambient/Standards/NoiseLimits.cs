@@ -3,10 +3,10 @@ using Qingjian.Ambient.Contract;
 namespace Qingjian.Ambient.Standards;
 
 /// <summary>GB 3096, as <c>law/noise-limits</c> says. Levels are in dB(A).</summary>
-/// <param name="DayBegins">Hour of the clock.</param>
-/// <param name="DaytimeHours">Hours that the level of a day needs; <paramref name="NightHours"/> the same of a night.</param>
+/// <param name="DayBegins">The clock hour at which the daytime begins.</param>
+/// <param name="DaytimeHours">The number of hours that a daytime level needs. <paramref name="NightHours"/> is the number for a night.</param>
 /// <param name="BurstMargin">How far a burst at night may lie above the limit.</param>
-/// <param name="Grades">All met; not all.</param>
+/// <param name="Grades">Two grades: all limits met, and not all met.</param>
 internal sealed record NoiseLimits(
     IReadOnlyList<NoiseLimits.Zone> Zones,
     int DayBegins,

@@ -4,7 +4,7 @@ namespace Qingjian.Ambient.Standards;
 
 /// <summary>Screening and control values of soil in mg/kg, as <c>law/soil-farmland</c> and <c>law/soil-building-land</c> say.</summary>
 /// <param name="PhUpTo">Upper ends of the bands of pH; none where it does not matter.</param>
-/// <param name="Grades">Within the screening value; above it; above the control value.</param>
+/// <param name="Grades">Three grades: within the screening value, above it, and above the control value.</param>
 internal sealed record SoilLimits(IReadOnlyList<decimal> PhUpTo, IReadOnlyList<SoilLimits.Limit> Limits, IReadOnlyList<ElementLaw.Grade> Grades)
 {
     public const string Ph = "s01001";
@@ -20,7 +20,7 @@ internal sealed record SoilLimits(IReadOnlyList<decimal> PhUpTo, IReadOnlyList<S
             : 1;
     }
 
-    /// <summary>Each measured factor that has a limit; null when one needs the pH and that was not measured.</summary>
+    /// <summary>Evaluates each measured factor that has a limit. Returns null if a limit depends on the pH and the pH was not measured.</summary>
     public List<Part>? Of(IReadOnlyDictionary<string, decimal> values, SiteZone use)
     {
         var limits = Limits.Where(limit => limit.Uses.Contains(use) && values.ContainsKey(limit.Code)).ToList();

@@ -3,8 +3,8 @@ using Qingjian.Platform.Core.Law;
 namespace Qingjian.Ambient.Standards;
 
 /// <summary>Which hours of an air station are suspect, as <c>law/station-review</c> says.</summary>
-/// <param name="BridgedHours">Missing hours that do not end a stretch of one value.</param>
-/// <param name="SensorWords">In a method they mean a micro station, unless one of <paramref name="ReferenceWords"/> stands there too.</param>
+/// <param name="BridgedHours">The number of missing hours that do not end a run of one constant value.</param>
+/// <param name="SensorWords">Words in a method that indicate a micro station, unless the method also contains one of <paramref name="ReferenceWords"/>.</param>
 internal sealed record StationReview(
     StationReview.Tolerance Inversion,
     int BridgedHours,
@@ -18,16 +18,16 @@ internal sealed record StationReview(
 
     internal sealed record Neighbourhood(int WithinKilometres, int NearestStations, int LeastStations, decimal TimesApart);
 
-    /// <param name="DetectionFloor">Up to this value a sound instrument may stand still, though one for particles not for days.</param>
-    /// <param name="LeastDifference">Between the days of two stations that are far apart.</param>
+    /// <param name="DetectionFloor">Up to this value a working instrument may give a constant reading, though a particle instrument not for days.</param>
+    /// <param name="LeastDifference">The minimum difference between two stations' daily values for them to count as far apart.</param>
     internal sealed record Pollutant(string Code, int ConstantHours, decimal DetectionFloor, decimal LeastDifference);
 
-    /// <summary>Days before and after a day that can show one of its hours to be part of a constant stretch.</summary>
+    /// <summary>The number of days before and after a day that can reveal one of its hours to be part of a constant run.</summary>
     public int Reach() => (Pollutants.Max(each => each.ConstantHours) + BridgedHours + 23) / 24;
 
     public bool IsInverted(decimal fine, decimal all) => fine - all > Math.Max(Inversion.Absolute, all * Inversion.Percent / 100);
 
-    /// <summary>Far above most neighbours or far below most, so that one faulty neighbour does not make a sound station suspect.</summary>
+    /// <summary>Whether the value is far above or far below most neighbours, so that one faulty neighbour does not make a working station suspect.</summary>
     public bool IsOutlying(Pollutant rule, decimal own, IReadOnlyList<decimal> others)
     {
         return others.Count >= Neighbours.LeastStations

@@ -7,10 +7,10 @@ internal sealed record WaterClasses(IReadOnlyList<WaterClasses.Limit> Limits, IR
 {
     public const string Temperature = "w01010";
 
-    /// <summary>One factor, with either the most or the least of each class, or one range for all.</summary>
+    /// <summary>The limits of one factor: a maximum or a minimum for each class, or one range for all classes.</summary>
     /// <param name="Lakes">True for lakes alone, false for rivers alone.</param>
-    /// <param name="Apart">Is reported, and does not decide the class of the section.</param>
-    /// <param name="SaturationPercent">Oxygen that is so near saturation meets the first class, whatever its concentration.</param>
+    /// <param name="Apart">Whether the factor is reported but does not decide the section's class.</param>
+    /// <param name="SaturationPercent">Oxygen at or above this percentage of saturation meets the first class, whatever its concentration.</param>
     internal sealed record Limit(
         string Code,
         IReadOnlyList<decimal>? Most = null,

@@ -1,10 +1,10 @@
 namespace Qingjian.Ambient.Standards;
 
 /// <summary>How sections and rivers are evaluated beyond their class, as <c>law/water-evaluation</c> says.</summary>
-/// <param name="NamedFirst">Cyanide and heavy metals, which stand first among the main polluting factors.</param>
+/// <param name="NamedFirst">Cyanide and heavy metals, which are listed first among the main polluting factors.</param>
 /// <param name="AutomaticFirst">Factors whose hand-taken values count only where there are no automatic ones.</param>
 /// <param name="SectionsForShares">A river with fewer sections is judged by their mean concentrations.</param>
-/// <param name="RiverStates">The first that fits holds.</param>
+/// <param name="RiverStates">The first state that matches applies.</param>
 internal sealed record WaterRules(
     IReadOnlyList<string> NamedFirst,
     IReadOnlyList<string> AutomaticFirst,

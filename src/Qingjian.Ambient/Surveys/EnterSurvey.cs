@@ -6,7 +6,7 @@ namespace Qingjian.Ambient.Surveys;
 internal static class EnterSurvey
 {
     /// <param name="Factors">With <paramref name="Rows"/>, instead of a file.</param>
-    /// <param name="Columns">Columns of the file that are to be taken otherwise than proposed.</param>
+    /// <param name="Columns">Overrides for how columns of the file are interpreted.</param>
     [StableSchema("SurveyRequest")]
     internal sealed record Request(
         [FormField<Survey>(Example = "例如：工业园夜间走航")] string Name,
@@ -77,7 +77,7 @@ internal static class EnterSurvey
         return TrackFile.Read(content, request.Columns);
     }
 
-    // A mission within one county is that county's to see, whoever drove it.
+    // A survey that stays within one county belongs to that county, whoever carried it out.
     private static string DivisionOf(MeasuredTrack track, IDivisions divisions, Caller caller) =>
         Enumerable
             .Range(0, 9)

@@ -2,7 +2,7 @@ using Qingjian.Ambient.Tracing;
 
 namespace Qingjian.Ambient.Surveys;
 
-/// <summary>登记为发现: a hot spot is hung on one of the sources that were matched to it.</summary>
+/// <summary>登记为发现: records a hot spot as a finding against one of the sources that were matched to it.</summary>
 internal static class FindAtSpot
 {
     /// <param name="Spot">Number of the hot spot.</param>

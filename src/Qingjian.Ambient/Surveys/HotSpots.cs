@@ -2,16 +2,16 @@ using Qingjian.Ambient.Tracing;
 
 namespace Qingjian.Ambient.Surveys;
 
-/// <summary>Finds the hot spots of one factor along a track. Pure.</summary>
+/// <summary>Finds the hot spots of one factor along a track. It has no side effects.</summary>
 internal static class HotSpots
 {
-    /// <summary>No receiver tells places apart that lie nearer.</summary>
+    /// <summary>A positioning receiver cannot distinguish places that are closer than this.</summary>
     private const double SamePlaceMetres = 2;
 
     /// <summary>The median of the whole track is its background.</summary>
     public static Usual BackgroundOf(TrackColumn column) => Usual.Of(column.Values.OfType<double>());
 
-    /// <summary>The points of each hot spot: high ones, each near another of them. The highest spot first.</summary>
+    /// <summary>Returns the points of each hot spot, highest spot first. A hot spot consists of high points that are each near another of them.</summary>
     public static List<List<int>> Of(MeasuredTrack track, TrackColumn column, TracingRules.Spots rule)
     {
         var threshold = BackgroundOf(column).Above(rule.Spreads);
@@ -19,7 +19,7 @@ internal static class HotSpots
         // A cell is at least as wide as the joining distance, so neighbours lie in the nine cells around a point.
         var tall = double.RadiansToDegrees(rule.JoinsMetres / Coordinates.EarthRadius);
         var wide = tall / Math.Cos(double.DegreesToRadians(track.Latitudes.Max()));
-        // A vehicle that stands gives thousands of points in one place; the first is measured for all.
+        // A stationary vehicle gives thousands of points in one place, so distances are measured only for the first of them.
         var grain = SamePlaceMetres / rule.JoinsMetres;
         var places = high.GroupBy(point => Cell(point, grain)).ToDictionary(same => same.First(), same => same.ToList());
         var free = places.Keys.GroupBy(point => Cell(point)).ToDictionary(cell => cell.Key, cell => cell.ToHashSet());

@@ -31,7 +31,7 @@ internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IEle
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
         var owners = await sources.Owners(ct);
-        // The list shows what the meters found beside what was entered, and so does its export.
+        // The list and its export show the meters' findings as well as the entered ones, so both count as existing.
         var known = (await db.OffsiteFindings.AsNoTracking().ToListAsync(ct))
             .Select(each => KeyOf(each.EnterpriseId, each.FoundAt, each.Text))
             .Concat((await meters.Breaches(new ListQuery(), ct)).Select(each => KeyOf(each.EnterpriseId, each.At, each.Say)))
@@ -62,7 +62,7 @@ internal sealed class ImportOffsiteFindings(AmbientDb db, ISources sources, IEle
         };
     }
 
-    // A workbook shows minutes.
+    // A workbook shows times only to the minute, so the key ignores seconds.
     private static (string, long, string) KeyOf(string source, DateTimeOffset at, string text) => (source, at.ToUnixTimeSeconds() / 60, UserInput.NameKey(text));
 
     public Task Taken(CancellationToken ct)

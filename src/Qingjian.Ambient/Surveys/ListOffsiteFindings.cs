@@ -5,7 +5,7 @@ internal static class ListOffsiteFindings
 {
     private const string ByMeters = "用电监控";
 
-    /// <param name="State">Null for what the meters found: that makes its clue by its own rule.</param>
+    /// <param name="State">Null for a finding of the electricity meters, which creates its clue by its own rule.</param>
     /// <param name="Path">Its page in the console.</param>
     internal sealed record Row(
         string Key,

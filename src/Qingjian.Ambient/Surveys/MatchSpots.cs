@@ -3,17 +3,17 @@ using Qingjian.Ambient.Tracing;
 
 namespace Qingjian.Ambient.Surveys;
 
-/// <summary>The hot spots of a track, each with the sources up wind of it, or upstream of a boat. Asked as the house, across borders.</summary>
+/// <summary>The hot spots of a track, each with the sources upwind of it, or upstream of a boat. Queried as the system user, across borders.</summary>
 internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, TracingLaw law)
 {
-    /// <summary>Of each factor the highest so many.</summary>
+    /// <summary>The number of highest hot spots kept for each factor.</summary>
     public const int MaxSpots = 10;
     private const int MaxSources = 10;
 
-    /// <param name="Told">Where the wind is known from.</param>
+    /// <param name="Told">A description of where the wind data comes from.</param>
     private sealed record Wind(double? From, double? Speed, string Told);
 
-    /// <param name="windFrom">What the crew noted for the whole mission.</param>
+    /// <param name="windFrom">The wind direction that the crew noted for the whole survey.</param>
     public async Task<List<SurveySpot>> Of(TrackRows rows, MeasuredTrack track, SurveyCraft craft, double? windFrom, CancellationToken ct)
     {
         var (rules, spots) = (law.At(track.TimeOf(0)).Body, new List<SurveySpot>());
@@ -55,7 +55,7 @@ internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, Tr
         return spots;
     }
 
-    // Directions are averaged as arrows: 350 and 10 make north.
+    // Directions are averaged as vectors, so 350 and 10 give north.
     private static Wind? Carried(List<TrackRow> rows, TracingRules rules)
     {
         var speed = rows.Average(row => row.WindSpeed);
@@ -71,7 +71,7 @@ internal sealed class MatchSpots(ISites sites, IRivers rivers, Mouths mouths, Tr
             .Where(site => site.Kind is SiteKind.Air && Away(site) <= rules.HotSpots.WindKilometres * 1000)
             .OrderBy(Away)
             .ToList();
-        // The hour that the moment lies in may not have ended yet; then the one before it speaks.
+        // The hour that contains the moment may not have ended yet, in which case the previous hour is used.
         var readings = await sites.Readings(near.ConvertAll(site => site.Id), SitePeriod.Hour, at.AddHours(-2), at.AddMilliseconds(1), ct);
         return near.SelectMany(
                 site => readings.Where(reading => reading.SiteId == site.Id).Reverse(),

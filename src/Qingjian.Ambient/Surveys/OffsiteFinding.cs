@@ -52,7 +52,7 @@ internal enum OffsiteElement
     Other,
 }
 
-/// <summary>非现场发现: what was seen of a source without going there. The bureau's alone: it is a suspicion.</summary>
+/// <summary>非现场发现: something observed about a source without visiting it. Only the bureau sees it, because it is merely a suspicion.</summary>
 internal sealed class OffsiteFinding : IStateful<OffsiteState>
 {
     public const string Pages = "/offsite-findings/";
@@ -75,7 +75,7 @@ internal sealed class OffsiteFinding : IStateful<OffsiteState>
     public required string Text { get; init; }
     public IReadOnlyList<string> FileIds { get; set; } = [];
 
-    /// <summary>The mission and the number of the hot spot that it was made of.</summary>
+    /// <summary>The survey and the number of the hot spot from which the finding was created.</summary>
     public string? SurveyId { get; set; }
     public int? Spot { get; set; }
     public required string ByName { get; init; }

@@ -4,7 +4,7 @@ using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Ambient.Surveys;
 
-/// <summary>The life of an off-site finding. A result may come in any state: its clue can get a task without it.</summary>
+/// <summary>The state machine of an off-site finding. A result may arrive in any state: the finding's clue can get a task independently of it.</summary>
 internal static class OffsiteStateMachine
 {
     public static readonly StateMachine<OffsiteFinding, OffsiteState> Table = new StateMachine<OffsiteFinding, OffsiteState>("offsite-finding", "非现场发现")

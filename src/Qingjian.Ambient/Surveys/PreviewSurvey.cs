@@ -1,12 +1,12 @@
 namespace Qingjian.Ambient.Surveys;
 
-/// <summary>Shows which column of an instrument's file is taken for what, and the track that comes of it. Nothing is kept.</summary>
+/// <summary>Shows how each column of an instrument's file is interpreted, and the resulting track. Nothing is stored.</summary>
 internal static class PreviewSurvey
 {
     private const int MaxShown = 2000;
 
     /// <param name="FileId">As uploaded.</param>
-    /// <param name="Columns">Columns that are to be taken otherwise than proposed.</param>
+    /// <param name="Columns">Overrides for how columns are interpreted.</param>
     internal sealed record Request(string FileId, Datum Datum, IReadOnlyList<TrackChoice>? Columns = null);
 
     /// <param name="At">Column of the file, from 0.</param>
@@ -23,7 +23,7 @@ internal static class PreviewSurvey
         IReadOnlyList<string> Notes
     );
 
-    /// <param name="Region">Division whose borders lie below.</param>
+    /// <param name="Region">The division whose borders are shown under the track.</param>
     /// <param name="Fault">Why these columns make no track; null where they do.</param>
     internal sealed record View(string Region, IReadOnlyList<Column> Columns, Way? Track, string? Fault);
 

@@ -18,8 +18,8 @@ internal static class ReadOffsiteFinding
     );
 
     /// <param name="Pictures">Ids of the files that a browser shows.</param>
-    /// <param name="Files">Those of the others.</param>
-    /// <param name="SurveyId">The mission that it was made of, where the reader may see it.</param>
+    /// <param name="Files">Ids of the other files.</param>
+    /// <param name="SurveyId">The survey from which the finding was created, if the reader may see it.</param>
     internal sealed record Beside(IReadOnlyList<string> Pictures, IReadOnlyList<string> Files, string? SurveyId, ResponseStanding? Response);
 
     public static View Of(OffsiteFinding f) => new(f.Id, f.Kind, f.EnterpriseId, f.EnterpriseName, f.Element, f.FoundAt, f.Text, f.ByName, f.State);

@@ -5,14 +5,14 @@ namespace Qingjian.Ambient.Surveys;
 /// <summary>One factor of a mission for map and curve, with its hot spots and those of their sources that lie in the reader's area.</summary>
 internal static class ReadSurvey
 {
-    /// <summary>Of a longer track the highest of each few points is shown, so that no peak is lost.</summary>
+    /// <summary>A longer track is thinned to the highest point of each small group, so that no peak is lost.</summary>
     private const int MaxShown = 3000;
 
     /// <param name="At">Unix milliseconds.</param>
     internal sealed record Point(long At, double Longitude, double Latitude, double? Value);
 
-    /// <param name="Beyond">It has sources outside the reader's area.</param>
-    /// <param name="Findings">Ids of the findings made of it, by enterprise.</param>
+    /// <param name="Beyond">Whether the spot has sources outside the reader's area.</param>
+    /// <param name="Findings">Ids of the findings created from the spot, by enterprise.</param>
     internal sealed record Spot(SurveySpot Found, bool Beyond, IReadOnlyDictionary<string, string> Findings);
 
     /// <param name="Threshold">Values above it make hot spots.</param>
@@ -29,7 +29,7 @@ internal static class ReadSurvey
         IReadOnlyList<string> Notes
     );
 
-    /// <param name="factor">Its name; without it the first that has a hot spot.</param>
+    /// <param name="factor">The factor's name; defaults to the first factor that has a hot spot.</param>
     public static async Task<Outcome<View>> Handle(string id, string? factor, AmbientDb db, TracingLaw law, CancellationToken ct)
     {
         if (await db.Set<SurveyTrack>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is not { Track: var track } kept)

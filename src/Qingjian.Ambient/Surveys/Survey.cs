@@ -42,7 +42,7 @@ internal sealed class Survey : IStateful<SurveyState>
     public int Points { get; init; }
     public int Metres { get; init; }
 
-    /// <summary>Their names, with 、 between.</summary>
+    /// <summary>The factor names, separated by 、.</summary>
     public required string Factors { get; init; }
     public int SpotCount { get; init; }
 
@@ -54,10 +54,10 @@ internal sealed class Survey : IStateful<SurveyState>
     public InboxSummary DescribeForInbox() => new("survey", "走航", Name, ByName, State.InChinese(), $"/surveys/{Id}");
 }
 
-/// <summary>What a mission measured and what was made of it; lies apart, because it is large.</summary>
+/// <summary>A survey's measurements and the hot spots found in them. Stored separately because it is large.</summary>
 internal sealed class SurveyTrack : IDivisionScoped
 {
-    /// <summary>That of the mission.</summary>
+    /// <summary>The id of the survey.</summary>
     public required string Id { get; init; }
     public required string Division { get; init; }
     public required MeasuredTrack Track { get; init; }
@@ -81,7 +81,7 @@ internal sealed record MeasuredTrack(long[] Times, double[] Longitudes, double[]
 /// <param name="Values">Null where it was not measured.</param>
 internal sealed record TrackColumn(string Name, string Unit, double?[] Values);
 
-/// <summary>高值区: high values that lie together; it stands at its peak.</summary>
+/// <summary>高值区: a cluster of high values, located at its peak.</summary>
 /// <param name="Number">From 1 within its mission.</param>
 /// <param name="WindFrom">Degrees from north; null in a calm, without a wind, and on water.</param>
 /// <param name="Way">How its sources were looked for, in a sentence.</param>
@@ -101,7 +101,7 @@ internal sealed record SurveySpot(
     IReadOnlyList<SpotSource> Sources
 )
 {
-    /// <summary>Some of its values lay above the range of the instrument: peak and mean are at least so much.</summary>
+    /// <summary>Whether some values were above the instrument's range, so that the peak and the mean are lower bounds.</summary>
     public bool AboveRange { get; init; }
 }
 

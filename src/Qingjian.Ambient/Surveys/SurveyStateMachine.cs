@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Surveys;
 
-/// <summary>The life of a mission, and what a row of its list shows.</summary>
+/// <summary>The state machine of a mission, and what a row of its list shows.</summary>
 internal static class SurveyStateMachine
 {
     public static readonly StateMachine<Survey, SurveyState> Table = new StateMachine<Survey, SurveyState>("survey", "走航").UserAction<ReasonRequest>(

@@ -39,7 +39,7 @@ internal static class SurveysModule
         model.Entity<SurveyTrack>().Property(kept => kept.Spots).AsJson();
         model.Entity<SurveyTrack>().Property(kept => kept.Notes).AsJson();
         model.Entity<OffsiteFinding>().Property(finding => finding.FileIds).AsJson();
-        // Left alone, the parts of a track would be taken for tables.
+        // Without this, the parts of a track would be mapped as tables.
         model.Ignore<MeasuredTrack>().Ignore<TrackColumn>().Ignore<SurveySpot>().Ignore<SpotSource>();
     }
 

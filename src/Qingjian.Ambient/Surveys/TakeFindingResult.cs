@@ -2,7 +2,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Ambient.Surveys;
 
-/// <summary>Officers are back from the source of a finding.</summary>
+/// <summary>Records the result of the officers' on-site check of a finding.</summary>
 internal sealed class TakeFindingResult : EntityAction<OffsiteFinding, ResponseAnswered>
 {
     public override Task<Refusal?> Execute(OffsiteFinding entity, ResponseAnswered request, UnitOfWork work)
@@ -13,7 +13,7 @@ internal sealed class TakeFindingResult : EntityAction<OffsiteFinding, ResponseA
     }
 }
 
-/// <summary>Brings what came of a task to the finding that it came from.</summary>
+/// <summary>Passes the result of a task to the finding from which the task was created.</summary>
 [StoredName("ambient.offsite-finding-answered", Title = "把核查结果带回非现场发现")]
 internal sealed class HearFindingResult(AmbientDb db, Workflow<OffsiteFinding> workflow) : IHandle<ResponseAnswered>, IHandle<ResponseCalledOff>
 {

@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Surveys;
 
-/// <summary>What a column of an instrument's file is taken for.</summary>
+/// <summary>How a column of an instrument's file is interpreted.</summary>
 internal enum TrackUse
 {
     [Label("不读")]
@@ -28,7 +28,7 @@ internal enum TrackUse
     WindSpeed,
 }
 
-/// <summary>A person's word on one column.</summary>
+/// <summary>A person's choice of how to interpret one column.</summary>
 /// <param name="At">Column of the file, from 0.</param>
 internal sealed record TrackChoice(int At, TrackUse Use);
 
@@ -36,16 +36,16 @@ internal sealed record TrackChoice(int At, TrackUse Use);
 /// <param name="At">From 0.</param>
 internal sealed record TrackHeading(int At, string Name, string Unit, TrackUse Use);
 
-/// <summary>The table that an instrument saved, and which of its columns is what: time, place and wind by their headings, a factor where the heading names a
-/// pollutant or has the unit of a concentration, unless a person says otherwise. Pure.</summary>
-/// <param name="Rows">Those below the headings.</param>
+/// <summary>The table that an instrument saved, and the use of each column. Time, place and wind are recognised by their headings, and a factor by a heading
+/// that names a pollutant or has a concentration unit, unless a person chooses otherwise. It has no side effects.</summary>
+/// <param name="Rows">The rows below the headings.</param>
 /// <param name="OtherSheets">Sheets that are not read.</param>
 internal sealed partial record TrackColumns(IReadOnlyList<TrackHeading> Headings, List<SheetRow> Rows, IReadOnlyList<string> OtherSheets)
 {
     /// <summary>Instruments write their settings above the headings.</summary>
     private const int MaxLinesAbove = 50;
 
-    /// <summary>By these it is told which of several columns of time is the clock.</summary>
+    /// <summary>The number of rows examined to decide which of several time columns holds the clock time.</summary>
     private const int RowsTried = 100;
 
     public TrackHeading? this[TrackUse use] => Headings.FirstOrDefault(heading => heading.Use == use);
@@ -55,7 +55,7 @@ internal sealed partial record TrackColumns(IReadOnlyList<TrackHeading> Headings
         if (!SheetReader.ReadAll(content).Try(out var tables, out var why))
             return why;
         var heads = tables.SelectMany(table => table.Rows.Take(MaxLinesAbove).Select((row, line) => (Table: table, Line: line, Row: row))).ToList();
-        // Where no heading names the place, the widest row without numbers is shown, for a person to say what is what.
+        // If no row has coordinate headings, the widest row without numbers is used, so that a person can assign the columns.
         var head = heads.Find(each => NamesPlace(each.Row)) is { Row: not null } named ? named : heads.MaxBy(each => Words(each.Row));
         var headings = head.Row.Cells.Select(HeadingOf).Where(heading => heading.Name.Length > 0).ToList();
         var rows = head.Table.Rows.Skip(head.Line + 1).Where(row => !row.IsEmpty).ToList();
@@ -86,7 +86,7 @@ internal sealed partial record TrackColumns(IReadOnlyList<TrackHeading> Headings
     {
         var uses = new Dictionary<int, TrackUse>();
         var day = headings.Find(heading => Day().IsMatch(heading.Name));
-        // The log of a drone counts the time since its start beside the clock.
+        // A drone's log has a column for the time since its start as well as the clock time.
         var clock = headings
             .Where(heading => Clock().IsMatch(heading.Name))
             .MaxBy(heading => rows.Take(RowsTried).Count(row => TrackFile.Moment(row, day, heading) is not null));
@@ -98,7 +98,7 @@ internal sealed partial record TrackColumns(IReadOnlyList<TrackHeading> Headings
         Take(Named(WindSpeed()), TrackUse.WindSpeed);
         var measured = headings
             .Where(heading => !uses.ContainsKey(heading.At) && IsPollutant(heading))
-            // A mass spectrometer writes its sum behind a hundred species.
+            // A mass spectrometer writes its total after a hundred species, so VOC columns are taken first.
             .OrderByDescending(heading => heading.Name.Contains("VOC", StringComparison.OrdinalIgnoreCase))
             .Where(heading => rows.Select(row => row.Cell(heading.At)).Distinct().Any(cell => cell.Length > 0 && UserInput.Reading(cell).Try(out _, out _)))
             .DistinctBy(heading => heading.Name);
@@ -115,7 +115,7 @@ internal sealed partial record TrackColumns(IReadOnlyList<TrackHeading> Headings
         }
     }
 
-    // A first column NO counts the rows.
+    // A first column named NO is the row number, not nitric oxide.
     private static bool IsPollutant(TrackHeading heading) =>
         Concentration().IsMatch(heading.Unit)
         || (Pollutant().IsMatch(heading.Name) && !OfInstrument().IsMatch(heading.Name) && heading is not { At: 0, Name: "NO" });

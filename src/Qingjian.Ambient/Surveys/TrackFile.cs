@@ -1,11 +1,12 @@
 namespace Qingjian.Ambient.Surveys;
 
-/// <summary>Reads the points of the table that an instrument saved. Whatever is not taken as it stands is counted and said. Pure.</summary>
+/// <summary>Reads the points from the table that an instrument saved. Anything that is skipped or adjusted is counted and reported in the notes. It has no side
+/// effects.</summary>
 internal static partial class TrackFile
 {
     private const int MaxNamed = 8;
 
-    /// <param name="chosen">Columns that are to be taken otherwise than proposed.</param>
+    /// <param name="chosen">Overrides for how columns are interpreted.</param>
     public static Outcome<TrackRows> Read(Stream content, IReadOnlyList<TrackChoice>? chosen = null) =>
         TrackColumns.Read(content, chosen).Try(out var table, out var why) ? Read(table) : why;
 
@@ -67,7 +68,7 @@ internal static partial class TrackFile
         };
     }
 
-    /// <summary>The beginning of a cell, for a sentence.</summary>
+    /// <summary>The first characters of a cell, for quoting in a message.</summary>
     public static string Quoted(string cell) => string.Concat(UserInput.Line(cell).EnumerateRunes().Take(24));
 
     private static (TrackFactor Factor, double?[] Values, int Undetected, HashSet<double> RangeEnds) Measured(
@@ -81,7 +82,7 @@ internal static partial class TrackFile
         foreach (var (at, row) in rows.Index().Where(row => UserInput.Filled(row.Item.Cell(heading.At)).Length > 0))
             if (!UserInput.Reading(row.Cell(heading.At)).Try(out var read, out _) || Ratio(read.Unit) is not { } times)
                 unread.Add(row);
-            // Left out, clean air would be missing from the background, and the plume be taken for it.
+            // If undetected values were left out, clean air would be missing from the background, and the plume would be mistaken for the background.
             else if (read.Bound == Bound.Below)
                 (values[at], undetected) = (0, undetected + 1);
             else
@@ -90,7 +91,7 @@ internal static partial class TrackFile
                 if (read.Bound == Bound.Above)
                     above.Add(at);
             }
-        // A word without a number is at least the highest value that the instrument did give.
+        // An over-range mark without a number counts as at least the highest value that the instrument did report.
         var highest = values.Max();
         above.ForEach(at => values[at] ??= highest);
         var ends = above.Select(at => values[at]).OfType<double>().ToHashSet();
@@ -103,7 +104,7 @@ internal static partial class TrackFile
         SayUnread(heading, unread, notes);
         return (new(heading.Name, unit), values, undetected, ends);
 
-        // Where the heading names no unit, the first that stands in a cell is that of the column.
+        // If the heading has no unit, the first unit found in a cell becomes the column's unit.
         double? Ratio(string typed)
         {
             if (unit.Length == 0)
@@ -138,7 +139,7 @@ internal static partial class TrackFile
     public static DateTimeOffset? Moment(SheetRow row, TrackHeading? day, TrackHeading time) =>
         Moment(row.Cell(time.At)) ?? (day is null ? null : Moment($"{row.Cell(day.At)} {row.Cell(time.At)}"));
 
-    // Lists of people stop at minutes; an instrument counts seconds.
+    // Lists made by people stop at minutes, but an instrument also records seconds.
     private static DateTimeOffset? Moment(string text) =>
         DateTime.TryParseExact(text, "yyyyMMddHHmmss", CultureInfo.InvariantCulture, DateTimeStyles.None, out var compact) && compact.Year > 1900
             ? BeijingTime.InstantOf(compact)

@@ -20,27 +20,27 @@ internal sealed record TrackRow(
     double? WindSpeed = null
 );
 
-/// <summary>A track as it came, from a file or by the interface.</summary>
+/// <summary>A track as received, from a file or through the API.</summary>
 internal sealed record TrackRows(IReadOnlyList<TrackFactor> Factors, IReadOnlyList<TrackRow> Rows, IReadOnlyList<string> Notes)
 {
     public const int MaxFactors = 12,
         MaxRows = 50_000;
 
-    /// <summary>Beyond this a value is an instrument's word for none, and sums would overflow.</summary>
+    /// <summary>A larger value is an instrument's placeholder for no value, and would make sums overflow.</summary>
     private const double Largest = 1e12;
 
     /// <summary>No vehicle, drone or boat that measures goes faster.</summary>
     private const double FastestKmh = 200;
 
-    /// <summary>How far a receiver strays between houses.</summary>
+    /// <summary>The positioning error of a receiver between buildings.</summary>
     private const double ScatterMetres = 200;
 
-    /// <summary>Values of factors that stand for "at least so much".</summary>
+    /// <summary>The factor values that mean "at least this much", because they are at the end of the instrument's range.</summary>
     public HashSet<(string Factor, double Value)> RangeEnds { get; init; } = [];
 
     public int Metres => (int)Math.Min(int.MaxValue, Rows.Zip(Rows.Skip(1), Apart).Sum());
 
-    /// <summary>In order of time and in CGCS2000, without the points that have no place or a false one.</summary>
+    /// <summary>Sorts the points by time, converts them to CGCS2000, and drops those with a missing or false position.</summary>
     public Outcome<TrackRows> Cleaned(Datum datum, DateTimeOffset now)
     {
         if (Factors.Count is 0 or > MaxFactors || Factors.Any(factor => factor is not { Name.Length: > 0 and <= 40, Unit.Length: <= 20 }))
@@ -49,7 +49,7 @@ internal sealed record TrackRows(IReadOnlyList<TrackFactor> Factors, IReadOnlyLi
             return Refusal.Of("survey-factors", "有两个因子同名，请改名或者去掉一个。");
         if (Rows.Count > MaxRows || Rows.Any(row => row?.Values?.Count != Factors.Count))
             return Refusal.Of("survey-rows", $"一次最多{MaxRows}个点，每个点的数值要和因子一样多，请核对。");
-        // A receiver without satellites writes noughts.
+        // A receiver without a satellite fix writes zeros.
         var placed = Rows.Where(row => new Coordinates(row.Longitude, row.Latitude).AreInChina).OrderBy(row => row.At).ToList();
         if (placed.Count < 2)
             return Refusal.Of("survey-places", "经纬度在中国境内的点不足两个，请核对经度和纬度是否写反、是否为十进制度。");
@@ -88,7 +88,7 @@ internal sealed record TrackRows(IReadOnlyList<TrackFactor> Factors, IReadOnlyLi
 
     private static double Apart(TrackRow one, TrackRow other) => new Coordinates(one.Longitude, one.Latitude).MetresTo(new(other.Longitude, other.Latitude));
 
-    // Instruments write -999 for none; a little below nought is their noise.
+    // Instruments write -999 for no value, while a value slightly below zero is just noise.
     private static bool IsValue(double? value) => value is > -99 and < Largest;
 
     public MeasuredTrack InColumns() =>

@@ -2,7 +2,7 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Times;
 
-/// <summary>That the values of a period came or were changed. The store itself adds the row (<c>0590-site-change</c>).</summary>
+/// <summary>Records that the values of a period arrived or changed. The store itself adds the row (<c>0590-site-change</c>).</summary>
 internal sealed class SiteChange
 {
     public long Position { get; init; }

@@ -2,7 +2,7 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Times;
 
-/// <summary>The list of changes knows no areas: the values that it names do.</summary>
+/// <summary>The change list is not scoped by area. The scope comes from the values that it is joined to.</summary>
 internal sealed class SiteChanges(AmbientDb db) : ISiteChanges
 {
     public async Task<long> Last(CancellationToken ct) => await db.Set<SiteChange>().MaxAsync(change => (long?)change.Position, ct) ?? 0;

@@ -2,7 +2,7 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Times;
 
-/// <summary>Answers from the key of the values alone.</summary>
+/// <summary>Reads only the key columns of the values.</summary>
 internal sealed class SiteTimes(AmbientDb db) : ISiteTimes
 {
     public async Task<IReadOnlyList<DateTimeOffset>> Take(

@@ -1,13 +1,14 @@
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>Whether and how fast what leaves a mouth comes to the site. Pure.</summary>
-/// <param name="Share">From 0, nothing came from there, to 1, in every hour of the rise.</param>
+/// <summary>Whether and how fast the emissions of a mouth reach the site. It has no side effects.</summary>
+/// <param name="Share">From 0, if nothing reached the site from the mouth, to 1, if its emissions did in every hour of the rise.</param>
 /// <param name="Speed">Metres a second.</param>
 internal sealed record Approach(double Metres, string Where, double Share, double Speed, IReadOnlyList<TraceReason> Reasons)
 {
     public double Hours => Metres / Speed / 3600;
 
-    /// <summary>The whole hours by which the site may follow the mouth; for one from where nothing came, the same hour.</summary>
+    /// <summary>The range of whole hours by which the site may lag behind the mouth. The lag is zero for a mouth whose emissions did not reach the
+    /// site.</summary>
     public (int Least, int Most) Lags(Medium medium, TracingRules rules)
     {
         var max = Share == 0 ? 0 : Math.Min(rules.By(medium).LongestLagHours, (int)Math.Ceiling(Hours * rules.SpeedSpread));

@@ -2,16 +2,16 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>发起溯源: by a person who chooses site, factor and hours, or by the house that saw a rise.</summary>
+/// <summary>发起溯源: by a person who chooses site, factor and hours, or by the system when it detects a rise.</summary>
 internal sealed class BeginTrace(AmbientDb db, Workflow<SourceTrace> workflow, IServiceScopeFactory scopes)
 {
     private const double Slowest = 0.01,
         Fastest = 10;
 
     /// <param name="Factor">Its code.</param>
-    /// <param name="From">Counts from the beginning of its hour.</param>
-    /// <param name="Until">Exclusive; an hour that has begun counts whole.</param>
-    /// <param name="Speed">Of a river, in metres a second.</param>
+    /// <param name="From">Rounded down to the start of its hour.</param>
+    /// <param name="Until">Exclusive; a partial hour counts as a whole hour.</param>
+    /// <param name="Speed">The river's flow speed, in metres a second.</param>
     internal sealed record Request(string SiteId, string Factor, DateTimeOffset From, DateTimeOffset Until, double? Speed = null);
 
     internal sealed record Begun(string Id);

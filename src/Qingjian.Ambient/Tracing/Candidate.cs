@@ -2,8 +2,8 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>All that is known of one mouth, and what it weighs. Pure.</summary>
-/// <param name="Match">Its factor that speaks most against it; null where it has no values of one that can cause the rise.</param>
+/// <summary>Everything known about one mouth, and its score as a suspect. It has no side effects.</summary>
+/// <param name="Match">The mouth's most incriminating factor; null if it has no values for a factor that can cause the rise.</param>
 /// <param name="Power">Null without meters.</param>
 internal sealed record Candidate(Mouth Mouth, Approach Approach, bool Monitored, OutfallMatch? Match, PowerUse? Power)
 {
@@ -81,7 +81,7 @@ internal sealed record Candidate(Mouth Mouth, Approach Approach, bool Monitored,
         return [rose, shape > 0 ? new($"两条曲线对齐后的相关系数为{match.Likeness:0.00}", shape) : new("两条曲线的起落不一致，或者可比的数值太少", 0, true)];
     }
 
-    // What nobody measures cannot be cleared by its values.
+    // An outlet that is not measured cannot be cleared by its values.
     private List<TraceReason> Unseen(Medium medium, TracingRules rules) =>
         Mouth is { Outlet: null, Source.Kind: "industry" }
             ? [new($"没有登记{(medium is Medium.Air ? "废气" : "废水")}排放口，只可能是无组织排放或者未登记的排口", 0, true)]
@@ -95,7 +95,7 @@ internal sealed record Candidate(Mouth Mouth, Approach Approach, bool Monitored,
     {
         if (Power is { Breaches: [var breach, ..] })
             yield return new($"用电监控：{breach}", rules.Scoring.TreatmentOff);
-        // A plant whose outfall rose was at work, whatever its meters or its file say.
+        // A plant whose outfall rose was operating, whatever its meters or its file say.
         if (Match is not { Rose: true } && (Power is { Stood: true } || Mouth.Source.State is EnterpriseState.Stopped))
             yield return new(Power is { Stood: true } ? "用电监控显示当时生产设施没有运行" : "档案登记为停产", rules.Scoring.StoodStill, true);
         var about = complaints.Count(complaint => Mouth.IsMeantBy(complaint, rules));

@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>办结: what the rise came from, as far as is known.</summary>
+/// <summary>办结: closes the tracing with the cause of the rise, as far as it is known.</summary>
 internal sealed class ConcludeTrace : EntityAction<SourceTrace, ConcludeTrace.Request>
 {
     internal sealed record Request(

@@ -2,7 +2,7 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>The value of the hour that begins then.</summary>
+/// <summary>The value of the hour that begins at the given time.</summary>
 internal sealed record TracePoint(DateTimeOffset At, double Value);
 
 /// <summary>Curves of one factor: points in order of time, none for an hour without a value.</summary>

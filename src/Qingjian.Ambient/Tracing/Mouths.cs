@@ -2,15 +2,15 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>A place where something may get out: an outlet, or a source that has none of the medium.</summary>
+/// <summary>A possible point of emission: an outlet, or a source that has no outlet for the medium.</summary>
 internal sealed record Mouth(SourceEnterprise Source, SourceOutlet? Outlet, Coordinates Place)
 {
-    /// <summary>It names the source, or names nobody and was marked near-by.</summary>
+    /// <summary>Whether the complaint names this source, or names no source and was located nearby.</summary>
     public bool IsMeantBy(ReportedNuisance complaint, TracingRules rules) =>
         complaint.EnterpriseId is { } named ? named == Source.Id : complaint.Place?.MetresTo(Place) <= rules.ComplaintMetres;
 }
 
-/// <summary>Finds the mouths around a place, and reads no others.</summary>
+/// <summary>Finds the mouths around a place without loading any others.</summary>
 internal sealed class Mouths(ISources sources)
 {
     public async Task<List<Mouth>> Around(Coordinates place, double metres, Medium medium, TracingRules rules, CancellationToken ct)

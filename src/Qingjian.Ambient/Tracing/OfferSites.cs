@@ -2,7 +2,7 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>What whoever begins a tracing chooses from.</summary>
+/// <summary>Lists the sites and factors that can be chosen when starting a tracing.</summary>
 internal static class OfferSites
 {
     internal sealed record Choice(string Id, string Name, SiteKind Kind, IReadOnlyList<SiteFactor> Factors);
@@ -16,7 +16,7 @@ internal static class OfferSites
                 .ToList()
         );
 
-    /// <summary>The last hours of a factor, over which the rise is marked.</summary>
+    /// <summary>Reads the last hours of a factor, on which the user marks the rise.</summary>
     public static async Task<Outcome<List<TracePoint>>> Lately(
         string id,
         string factor,

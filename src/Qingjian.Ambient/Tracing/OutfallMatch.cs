@@ -2,11 +2,11 @@ using MathNet.Numerics.Statistics;
 
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>How one factor of an outfall went before the site rose. Pure.</summary>
-/// <param name="Level">Its mean in the hours of the rise, less the lag.</param>
-/// <param name="Usual">Its median before.</param>
-/// <param name="Likeness">Correlation of the two curves at that lag; nought where it is negative or cannot be told.</param>
-/// <param name="RoseLater">It did not rise in time, but after the site.</param>
+/// <summary>How one factor of an outfall behaved before the site's values rose. It has no side effects.</summary>
+/// <param name="Level">The outfall's mean in the hours of the rise, shifted back by the lag.</param>
+/// <param name="Usual">The outfall's median before the rise.</param>
+/// <param name="Likeness">The correlation of the two curves at that lag; zero if it is negative or cannot be calculated.</param>
+/// <param name="RoseLater">Whether the outfall rose only after the site did, too late to be the cause.</param>
 internal sealed record OutfallMatch(
     TracingRules.Cause Cause,
     List<TracePoint> Curve,
@@ -18,12 +18,13 @@ internal sealed record OutfallMatch(
     bool RoseLater
 )
 {
-    /// <summary>Fewer pairs agree by chance.</summary>
+    /// <summary>With fewer pairs, the curves could correlate by chance.</summary>
     private const int MinPairs = 6;
 
-    /// <summary>At the lag at which it rose and is most like the site; where it rose at none, at the time of travel. Null without enough values.</summary>
+    /// <summary>Finds the match at the lag where the outfall rose and is most like the site or, if it rose at no lag, at the travel time. Returns null without
+    /// enough values.</summary>
     /// <param name="site">The site's curve around the rise.</param>
-    /// <param name="hours">Those of the rise.</param>
+    /// <param name="hours">The hours of the rise.</param>
     public static OutfallMatch? Of(
         TracingRules.Cause cause,
         List<TracePoint> curve,
@@ -46,7 +47,7 @@ internal sealed record OutfallMatch(
 
         double? Shifted(DateTimeOffset at, int lag) => values.TryGetValue(at.AddHours(-lag), out var value) ? value : null;
 
-        // Half of the hours must be there: a monitor that was silent has cleared nobody.
+        // At least half of the hours must have values, because a monitor that sent nothing cannot clear its outlet.
         double? LevelAt(int lag) =>
             hours.Select(hour => Shifted(hour, lag)).OfType<double>().ToList() is var known && known.Count * 2 >= hours.Count ? known.Average() : null;
 
@@ -64,6 +65,6 @@ internal sealed record OutfallMatch(
         }
     }
 
-    /// <summary>From 0 to 1: how much of the points for a rise it earns.</summary>
+    /// <summary>The share of the points for a rise that this match earns, from 0 to 1.</summary>
     public double Strength(TracingRules rules) => Rose ? Math.Min(1, (Level - Usual) / Math.Max(Usual, Cause.LeastRise) / (rules.FullTimes - 1)) : 0;
 }

@@ -2,7 +2,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>The report of a tracing as far as it lies in the reader's area, with what came of its tasks.</summary>
+/// <summary>Reads the part of a tracing's report that lies in the reader's area, with the results of its tasks.</summary>
 internal static class ReadTrace
 {
     /// <param name="Beyond">There are suspects outside the reader's area.</param>

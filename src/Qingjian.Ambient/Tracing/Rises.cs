@@ -2,10 +2,10 @@ using MathNet.Numerics.Statistics;
 
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>Whether a site rose: against its own past, and against the other sites. Pure.</summary>
+/// <summary>Decides whether a site's values rose, compared with its own past and with other sites. It has no side effects.</summary>
 internal static class Rises
 {
-    /// <summary>The stretches in which values in a row lie above what was usual before the first of them.</summary>
+    /// <summary>Finds the runs of consecutive values that are above what was usual before the run began.</summary>
     public static IEnumerable<(DateTimeOffset From, DateTimeOffset Until)> In(
         List<TracePoint> curve,
         DateTimeOffset since,
@@ -31,7 +31,7 @@ internal static class Rises
         }
     }
 
-    /// <summary>What some hours of a site were; it has a value in at least one of them.</summary>
+    /// <summary>Assesses some hours of a site. The site must have a value in at least one of them.</summary>
     public static TraceRise Of(TraceQuestion asked, List<TracePoint> curve, IEnumerable<List<TracePoint>> others, double minRise, TracingRules rules)
     {
         var during = curve.Within(asked.From, asked.Until);
@@ -53,7 +53,7 @@ internal static class Rises
                 ? Times(then, its)
                 : null;
 
-        // A site that usually shows nought does not rise infinitely.
+        // The divisor has a minimum, so that a site that usually shows zero does not have an infinite rise.
         double Times(List<TracePoint> points, Usual level) => points.Average(point => point.Value) / Math.Max(level.Median, minRise / 10);
     }
 

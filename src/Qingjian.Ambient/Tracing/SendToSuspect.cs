@@ -2,7 +2,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>发起任务: officers go to a suspect. The digest of the report goes into the evidence log, and the report changes no more.</summary>
+/// <summary>发起任务: sends officers to a suspect. The report's digest goes into the evidence log, and the report is frozen.</summary>
 internal sealed class SendToSuspect(IQuickResponse response) : EntityAction<SourceTrace, SendToSuspect.Request>
 {
     internal sealed record Request(long Version, string EnterpriseId) : IRequest;
@@ -25,7 +25,7 @@ internal sealed class SendToSuspect(IQuickResponse response) : EntityAction<Sour
         if (await response.Start(wanted, work.Cancellation) is { } why)
             return why;
         entity.Visited = [.. entity.Visited.Union([suspect.EnterpriseId])];
-        // The time line names no suspect: the site's county reads it, and he may lie in another.
+        // The history names no suspect: the site's county reads it, and the suspect may be in another county.
         work.AddHistory("对嫌疑源发起快速响应任务")
             .AttachDigest(Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(entity.Report, StoredJson.Options))));
         return null;

@@ -20,7 +20,7 @@ internal enum TraceState
     Closed,
 }
 
-/// <summary>溯源: a rise at a site, and who may stand behind it. Its report stays as it is once somebody has acted on it.</summary>
+/// <summary>溯源: a rise at a site, and the sources that may have caused it. Its report is frozen once somebody has acted on it.</summary>
 internal sealed class SourceTrace : IStateful<TraceState>, INumbered
 {
     public const string Pages = "/tracings/";
@@ -28,7 +28,7 @@ internal sealed class SourceTrace : IStateful<TraceState>, INumbered
     public required string Id { get; init; }
     public required string Number { get; init; }
 
-    /// <summary>That of the site.</summary>
+    /// <summary>The division of the site.</summary>
     public required string Division { get; init; }
     public required string SiteId { get; init; }
     public required string SiteName { get; init; }
@@ -37,10 +37,10 @@ internal sealed class SourceTrace : IStateful<TraceState>, INumbered
     public required string Unit { get; init; }
     public DateTimeOffset FromAt { get; init; }
 
-    /// <summary>Exclusive; moves on while a rise lasts.</summary>
+    /// <summary>Exclusive; extended while a rise lasts.</summary>
     public DateTimeOffset UntilAt { get; set; }
 
-    /// <summary>Of the river, where it was given.</summary>
+    /// <summary>The river's flow speed, if it was given.</summary>
     public double? Speed { get; init; }
     public required string ByName { get; init; }
     public DateTimeOffset BegunAt { get; init; }
@@ -48,7 +48,7 @@ internal sealed class SourceTrace : IStateful<TraceState>, INumbered
     public RiseExtent Extent { get; set; }
     public double Peak { get; set; }
 
-    /// <summary>The first suspect, as every reader of the list may know it.</summary>
+    /// <summary>The top suspect, worded so that every reader of the list may see it.</summary>
     public string? Foremost { get; set; }
     public required TraceReport Report { get; set; }
 
@@ -61,7 +61,7 @@ internal sealed class SourceTrace : IStateful<TraceState>, INumbered
     public TraceState State { get; set; }
     public long Version { get; set; }
 
-    /// <summary>By this the clue on a suspect knows where it came from.</summary>
+    /// <summary>The origin by which the clue on a suspect links back to this tracing.</summary>
     public string OriginOf(string enterpriseId) => $"{Pages}{Id}?suspect={enterpriseId}";
 
     public void Take(TraceReport report, DateTimeOffset now)

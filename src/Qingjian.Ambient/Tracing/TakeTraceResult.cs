@@ -2,7 +2,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>Officers are back from a suspect. What they saw is read from the clue, which knows who may read it.</summary>
+/// <summary>Records that officers have checked a suspect. Their findings are read from the clue, which controls who may see them.</summary>
 internal sealed class TakeTraceResult : EntityAction<SourceTrace, ResponseAnswered>
 {
     public override Task<Refusal?> Execute(SourceTrace entity, ResponseAnswered request, UnitOfWork work)
@@ -13,7 +13,7 @@ internal sealed class TakeTraceResult : EntityAction<SourceTrace, ResponseAnswer
     }
 }
 
-/// <summary>Nobody goes after all. It does not become open again, because its report has been acted on.</summary>
+/// <summary>Records that the task was called off. The tracing does not reopen, because its report has been acted on.</summary>
 internal sealed class TakeTraceBack : EntityAction<SourceTrace, ResponseCalledOff>
 {
     public override Task<Refusal?> Execute(SourceTrace entity, ResponseCalledOff request, UnitOfWork work)
@@ -24,7 +24,7 @@ internal sealed class TakeTraceBack : EntityAction<SourceTrace, ResponseCalledOf
     }
 }
 
-/// <summary>Brings what came of a task to the tracing that it came from, unless that is closed.</summary>
+/// <summary>Passes the result of a task to the tracing from which it was created, unless the tracing is closed.</summary>
 [StoredName("ambient.tracing-answered", Title = "把核查结果带回溯源")]
 internal sealed class HearTraceResult(AmbientDb db, Workflow<SourceTrace> workflow) : IHandle<ResponseAnswered>, IHandle<ResponseCalledOff>
 {

@@ -2,7 +2,7 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>重新溯源: with the hours, complaints and rivers that have come since.</summary>
+/// <summary>重新溯源: traces again with the hours, complaints and rivers that have been added since.</summary>
 internal sealed class TraceAgain(ISites sites, IServiceScopeFactory scopes) : EntityAction<SourceTrace, EmptyRequest>
 {
     public override async Task<Refusal?> Execute(SourceTrace entity, EmptyRequest request, UnitOfWork work)
@@ -18,7 +18,7 @@ internal sealed class TraceAgain(ISites sites, IServiceScopeFactory scopes) : En
     }
 }
 
-/// <summary>The rise goes on, and nobody has acted yet.</summary>
+/// <summary>Extends a tracing whose rise continues and on which nobody has acted yet.</summary>
 internal sealed class ProlongTrace(TraceAgain again) : EntityAction<SourceTrace, ProlongTrace.Lasts>
 {
     internal sealed record Lasts(DateTimeOffset Until);

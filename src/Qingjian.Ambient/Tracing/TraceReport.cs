@@ -1,11 +1,11 @@
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>All that a tracing found, in every area; <see cref="ReadTrace"/> lets out what the reader may see.</summary>
-/// <param name="Curve">Of the site, with the hours around the rise.</param>
+/// <summary>Everything that a tracing found, in every area. <see cref="ReadTrace"/> filters it to what the reader may see.</summary>
+/// <param name="Curve">The site's curve, including the hours around the rise.</param>
 /// <param name="Region">Median of the other sites in the same hours.</param>
 /// <param name="River">The water upstream, as lines of longitude and latitude.</param>
 /// <param name="Suspects">The likeliest first.</param>
-/// <param name="Cleared">Outfalls that rose too, from where nothing came to the site.</param>
+/// <param name="Cleared">Outfalls that also rose, but whose emissions did not reach the site.</param>
 /// <param name="Notes">What was missing or assumed.</param>
 /// <param name="Rules">Digest of the law file.</param>
 internal sealed record TraceReport(
@@ -28,7 +28,7 @@ internal sealed record TraceReport(
 );
 
 /// <param name="Usual">Median of the site's past; null where it has too little.</param>
-/// <param name="Hours">Those that are weighed: above the threshold, or all where none is.</param>
+/// <param name="Hours">The hours that are weighed: those above the threshold, or all hours if none is above it.</param>
 /// <param name="Words">The rise in a sentence or two.</param>
 internal sealed record TraceRise(RiseExtent Extent, double Peak, double? Usual, double? Threshold, IReadOnlyList<DateTimeOffset> Hours, string Words);
 
@@ -58,7 +58,7 @@ internal sealed record TraceWind(DateTimeOffset At, double? From, double? Speed,
 /// <param name="Metres">Through the air, or along the water.</param>
 /// <param name="Where">E.g. 西北2.1公里.</param>
 /// <param name="Score">The points of its reasons, added up.</param>
-/// <param name="Outfall">Null where no monitor of it has values that can cause the rise.</param>
+/// <param name="Outfall">Null if none of the suspect's monitors has values for a factor that can cause the rise.</param>
 internal sealed record TraceSuspect(
     string EnterpriseId,
     string Name,
@@ -93,8 +93,8 @@ internal enum SuspectLevel
 /// <param name="Against">It speaks against the suspicion, or leaves it unproved.</param>
 internal sealed record TraceReason(string Words, int Points, bool Against = false);
 
-/// <param name="LagHours">By so many hours the site follows it.</param>
-/// <param name="Curve">At its own times.</param>
+/// <param name="LagHours">The number of hours by which the site lags behind the outfall.</param>
+/// <param name="Curve">The outfall's curve at its actual times, not shifted by the lag.</param>
 internal sealed record TraceOutfall(string FactorName, string Unit, int LagHours, bool Rose, IReadOnlyList<TracePoint> Curve);
 
 internal sealed record TraceComplaint(string Id, string Number, string Kind, DateTimeOffset At, string Division, double? Longitude, double? Latitude);

@@ -4,7 +4,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>Makes the report of a tracing: gathers what lies in reach of the site, and has it weighed.</summary>
+/// <summary>Builds the report of a tracing: gathers the sources within reach of the site and scores them.</summary>
 internal sealed class TraceSources(
     ISites sites,
     ISources sources,
@@ -16,13 +16,13 @@ internal sealed class TraceSources(
     TracingLaw law
 )
 {
-    /// <summary>Mouths whose hours are read: first those on the way, of them first the monitored, then the nearest.</summary>
+    /// <summary>The most mouths whose hours are read. Those whose emissions could reach the site come first, then the monitored, then the nearest.</summary>
     private const int MaxWeighed = 300;
 
-    /// <summary>Suspects that are kept of each county, so that its own officers see theirs.</summary>
+    /// <summary>The number of suspects kept for each county, so that each county's officers see their own.</summary>
     public const int MaxKept = 15;
 
-    /// <summary>Wind and water know no borders, so the house asks, whoever wants to know.</summary>
+    /// <summary>Wind and water cross borders, so the query runs as the system user, whoever the caller is.</summary>
     public static async Task<Outcome<TraceReport>> AsSystem(IServiceScopeFactory scopes, TraceQuestion asked, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
@@ -180,7 +180,7 @@ internal sealed class TraceSources(
         }
     }
 
-    // Those beside the site, and those about a source from where something came or beside it.
+    // Lists the complaints located near the site, and those about or near a source whose emissions reached the site.
     private async Task<List<ReportedNuisance>> Complaints(TraceQuestion asked, List<Candidate> candidates, TracingRules rules, CancellationToken ct)
     {
         var received = await nuisances.Received(asked.Medium, asked.From.AddHours(-rules.ComplaintHours), asked.Until.AddHours(rules.ComplaintHours), ct);

@@ -4,7 +4,7 @@ using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>The life of a tracing.</summary>
+/// <summary>The state machine of a tracing.</summary>
 internal static class TraceStateMachine
 {
     public static readonly StateMachine<SourceTrace, TraceState> Table = new StateMachine<SourceTrace, TraceState>("tracing", "溯源")

@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Ambient.Tracing;
 
-/// <summary>溯源: from a rise at a site to the door to knock on.</summary>
+/// <summary>溯源: from a rise at a site to the source that should be inspected.</summary>
 internal static class TracingModule
 {
     public static IServiceCollection AddSourceTracing(this IServiceCollection services) =>
@@ -25,7 +25,7 @@ internal static class TracingModule
     {
         model.Entity<SourceTrace>().Property(trace => trace.Report).AsJson();
         model.Entity<SourceTrace>().Property(trace => trace.Visited).AsJson();
-        // Left alone, the parts of a report would be taken for tables.
+        // Without this, the parts of a report would be mapped as tables.
         model.Ignore<TraceReport>().Ignore<TraceRise>().Ignore<TraceWind>().Ignore<TraceComplaint>();
         model.Ignore<TraceSuspect>().Ignore<TraceReason>().Ignore<TraceOutfall>().Ignore<TracePoint>();
     }

@@ -54,7 +54,7 @@ internal sealed class WatchSites(AmbientDb db, ISites sites, TracingLaw law, Beg
         }
         catch (DbUpdateException)
         {
-            // Another process, or a person, was quicker.
+            // Another process, or a person, saved first.
         }
         await db.DiscardChanges();
     }

@@ -6,7 +6,8 @@ using Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>归档 (办法30 arts 78, 80). Nothing is added afterwards, so it waits for all that may still come: money, a suit, a side track.</summary>
+/// <summary>归档 (办法30 arts 78, 80). Nothing can be added afterwards, so archiving waits for everything still pending: payments, a lawsuit or a
+/// sub-procedure.</summary>
 internal sealed class ArchiveCase(CaseServices services, MattersDb db, SubProcedureStore procedures, Debts debts, Volumes volumes) : CaseAction<ArchiveCase.Request>(services)
 {
     public const string SuitOpen = "suit-open";
@@ -19,7 +20,7 @@ internal sealed class ArchiveCase(CaseServices services, MattersDb db, SubProced
         [FormField<CaseVolume>(Optional = true, Hint = "按本单位的档案保管期限表；不选则取建议的期限")] ArchiveTerm? Term = null
     ) : IRequest;
 
-    /// <summary>What the case still waits for; null when nothing.</summary>
+    /// <summary>Checks whether the case is still waiting for something; null if it is not.</summary>
     public Task<Refusal?> Awaits(Case caseFile, CancellationToken ct) => db.Check(Waits, (caseFile, ct));
 
     private Rule<(Case Case, CancellationToken Stop)>[] Waits =>
@@ -50,14 +51,14 @@ internal sealed class ArchiveCase(CaseServices services, MattersDb db, SubProced
 
     protected override async Task<Refusal?> Execute(CaseWork work, Request request)
     {
-        // An act on the volume hands it in as the part, filled already.
+        // An action on the volume passes the volume in as Part, already filled in.
         if (work.Part is not CaseVolume volume)
         {
             var known = await volumes.Find(work.Case.Id, work.Cancellation);
             volume = known ?? await volumes.New(work.Case, work.Cancellation);
             if (await volumes.Enter(volume, work.Case, request, work.UnitOfWork) is { } why)
                 return why;
-            // A bureau without a fonds number may keep its archive on paper: its packages are made when it asks for them.
+            // A bureau without a fonds number may keep its archive on paper, so its packages are made only on request.
             var next = await volumes.FondsOf(volume.Division, work.Cancellation) is null ? VolumeState.Archived : volume.Queue(work.UnitOfWork);
             if (known is null)
             {

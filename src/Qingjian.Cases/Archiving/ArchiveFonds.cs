@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary.ClosingStage;
 
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>全宗: under which number a bureau's files lie in its archive. A county without one of its own uses that of its city.</summary>
+/// <summary>全宗: the number under which a bureau's files are stored in its archive. A county without its own fonds uses its city's.</summary>
 internal sealed class ArchiveFonds : IVersioned
 {
     /// <summary>The division, in six digits.</summary>
@@ -18,10 +18,10 @@ internal sealed class ArchiveFonds : IVersioned
     /// <summary>档案馆（室）代号; empty where it has none.</summary>
     public string ArchiveCode { get; set; } = "";
 
-    /// <summary>The last 案卷号 that was given outside this program.</summary>
+    /// <summary>The last 案卷号 that was assigned outside this program.</summary>
     public int UsedUpTo { get; set; }
 
-    /// <summary>The term of an ordinary file by the bureau's own schedule.</summary>
+    /// <summary>The retention term of an ordinary file, by the bureau's own schedule.</summary>
     public ArchiveTerm? UsualTerm { get; set; }
 }
 

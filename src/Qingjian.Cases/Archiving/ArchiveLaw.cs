@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>What <c>law/case-archive</c> proposes for a file. Terms are written as people read them.</summary>
+/// <summary>The class and retention terms that <c>law/case-archive</c> proposes for a case file. Terms are stored as their Chinese labels.</summary>
 internal sealed record ArchiveRules(string ArchiveClass, string UsualRetention, string ContestedRetention)
 {
     /// <summary>The longer term is for a case that was reviewed, sued over, handed to the police or corrected.</summary>

@@ -12,7 +12,7 @@ internal enum ArchiveTransferState
     Cancelled,
 }
 
-/// <summary>移交: packages that go to an archive together, and its one receipt for them.</summary>
+/// <summary>移交: packages that go to an archive together, and the archive's single receipt for them.</summary>
 internal sealed class ArchiveTransfer : IStateful<ArchiveTransferState>
 {
     public const string TooEarly = "接收日期不能早于档案包制成的日期，请改正。";
@@ -26,7 +26,7 @@ internal sealed class ArchiveTransfer : IStateful<ArchiveTransferState>
     [FormField("接收单位", MaxLength = 100)]
     public required string Archive { get; set; }
 
-    /// <summary>How many stand on its list.</summary>
+    /// <summary>The number of volumes on the hand-over list.</summary>
     public int Volumes { get; init; }
     public required string ById { get; init; }
     public required string ByName { get; init; }
@@ -44,12 +44,12 @@ internal sealed class ArchiveTransfer : IStateful<ArchiveTransferState>
     [FormField("回执编号", MaxLength = 60)]
     public string? ReceiptNumber { get; set; }
 
-    /// <summary>The receipt.</summary>
+    /// <summary>The files of the receipt.</summary>
     public List<string> FileIds { get; set; } = [];
 
     public bool ReceivedTooEarly() => ReceivedOn < PackedOn;
 
-    /// <summary>Moves its volumes with it, but for those that came back or are out of date.</summary>
+    /// <summary>Moves the hand-over's volumes to a new state, except those that were sent back or are out of date.</summary>
     public async Task<Refusal?> Move(MattersDb db, MoveVolume.To to, UnitOfWork work)
     {
         var held = db.Set<CaseVolume>().Where(each => each.TransferId == Id && (each.State == VolumeState.Sent || each.State == VolumeState.Received));
@@ -78,6 +78,6 @@ internal sealed class TransferredVolume
     public required string VolumeId { get; init; }
     public required string EditionId { get; init; }
 
-    /// <summary>Why the archive sent it back; null where it did not.</summary>
+    /// <summary>Why the archive sent the volume back; null if it did not.</summary>
     public string? ReturnedFor { get; set; }
 }

@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>归档 from the list of volumes, where it can be done to many: it takes <see cref="ArchiveCase"/> and asks for the package.</summary>
+/// <summary>归档 from the list of volumes, where many can be archived at once. It runs <see cref="ArchiveCase"/> and requests the package.</summary>
 internal sealed class ArchiveVolume(Volumes volumes, ArchiveCase archive) : EntityAction<CaseVolume, ArchiveCase.Request>
 {
     public override async Task<Refusal?> Guard(CaseVolume entity, UnitOfWork work) =>

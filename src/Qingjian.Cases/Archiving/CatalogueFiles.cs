@@ -6,7 +6,7 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>Writes the description and the report of a package: as pages for an archivist, and as XML and CSV for his program.</summary>
+/// <summary>Writes the description and the report of a package: as pages for an archivist, and as XML and CSV for the archive's software.</summary>
 internal static class CatalogueFiles
 {
     private const string Report = "检测报告.html";

@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>What follows from a corrected description: the case says the same, and the package is out of date.</summary>
+/// <summary>Applies the effects of correcting a volume's description: the case is updated to match, and the package becomes out of date.</summary>
 internal sealed partial class CorrectVolume(Volumes volumes)
 {
     [GeneratedRegex("^SA[0-9]")]

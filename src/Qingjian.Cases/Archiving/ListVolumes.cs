@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary.ClosingStage;
 
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>案卷归档: what went wrong stands first, then what waits, and last what the archive has.</summary>
+/// <summary>案卷归档: lists volumes with problems first, then those that are waiting, and last those that the archive has received.</summary>
 internal static class ListVolumes
 {
     internal sealed record Row(

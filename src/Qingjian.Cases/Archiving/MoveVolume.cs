@@ -1,9 +1,9 @@
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>A volume follows its case, its hand-over or the making of its package.</summary>
+/// <summary>Changes a volume's state in response to its case, its hand-over or the making of its package.</summary>
 internal sealed class MoveVolume : EntityAction<CaseVolume, MoveVolume.To>
 {
-    /// <param name="Line">For its time line.</param>
+    /// <param name="Line">Text for the volume's history.</param>
     /// <param name="Obstacle">Why somebody has to act now.</param>
     /// <param name="Sha256">Of the package that was made or handed over.</param>
     internal sealed record To(VolumeState State, string Line, string? Obstacle = null, string? Sha256 = null);

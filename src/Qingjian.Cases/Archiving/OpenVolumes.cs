@@ -3,8 +3,8 @@ using Qingjian.Cases.SpotPenalties;
 
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>Gives each closed case and penalty on the spot its volume, also those that an earlier release closed or archived. A case that was imported as
-/// closed has no papers here, and gets none.</summary>
+/// <summary>Creates a volume for each closed case and on-the-spot penalty, including those that an earlier release closed or archived. A case that was imported
+/// as closed has no papers here and gets no volume.</summary>
 [Job("列出待归档的案卷")]
 internal sealed class OpenVolumes(MattersDb db, Volumes volumes, ArchiveCase archive, Workflow<CaseVolume> workflow) : QueuedJob("closed")
 {

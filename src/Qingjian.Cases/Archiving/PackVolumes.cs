@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Archiving;
 [Job("制作档案包")]
 internal sealed class PackVolumes(MattersDb db, Workflow<CaseVolume> workflow, IServiceScopeFactory scopes, ILogger<PackVolumes> log) : IRecurringJob
 {
-    // A package that ends the process each time must not hold up the others for ever.
+    // A package that crashes the process on every attempt must not block the others for ever.
     private const int MaxTries = 5;
 
     public async Task Run(CancellationToken ct)
@@ -37,7 +37,7 @@ internal sealed class PackVolumes(MattersDb db, Workflow<CaseVolume> workflow, I
             await using var scope = scopes.AsSystem();
             return (await scope.ServiceProvider.GetRequiredService<Packer>().Pack(id, ct))?.Message;
         }
-        // It was corrected meanwhile and is made again, or another process has finished it.
+        // The volume was corrected meanwhile and will be packed again, or another process has finished it.
         catch (DbUpdateConcurrencyException)
         {
             return null;

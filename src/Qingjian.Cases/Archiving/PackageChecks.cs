@@ -3,8 +3,8 @@ using Qingjian.Platform.Documents.OfficialSeals;
 
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>The report on authenticity, completeness, readability and safety. It words what <see cref="PieceReader"/> and <see cref="Packer"/> found, and
-/// names what nobody checked.</summary>
+/// <summary>The report on authenticity, completeness, readability and safety. It describes what <see cref="PieceReader"/> and <see cref="Packer"/> found, and
+/// lists what was not checked.</summary>
 internal static class PackageChecks
 {
     private const string Authentic = "真实性",

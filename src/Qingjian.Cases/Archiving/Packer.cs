@@ -8,8 +8,8 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>Makes the package of one volume: an evidence bundle whose files lie in 正卷 and 副卷, with catalogue and report. It is written to the disk,
-/// read back by the code of the verifier, and only then kept.</summary>
+/// <summary>Makes the package of one volume: an evidence bundle whose files are in 正卷 and 副卷, with a catalogue and a report. The package is written to disk,
+/// checked by the verifier's code, and only then stored.</summary>
 internal sealed class Packer(
     MattersDb db,
     Workflow<CaseVolume> workflow,
@@ -25,10 +25,10 @@ internal sealed class Packer(
 {
     private int told = -1;
 
-    /// <returns>Why there is no package; null when it was made, or is no longer asked for.</returns>
+    /// <returns>Why no package was made; null if it was made or is no longer requested.</returns>
     public Task<Refusal?> Pack(string id, CancellationToken ct) => Pack(id, [], ct);
 
-    /// <summary>The same with further documents, by which a measurement makes a file thick.</summary>
+    /// <summary>Packs with extra documents, which a performance measurement uses to make a large case file.</summary>
     public async Task<Refusal?> Pack(string id, IReadOnlyList<DossierItem> further, CancellationToken ct)
     {
         if (await db.Set<CaseVolume>().FindAsync([id], ct) is not { State: VolumeState.Packing } volume)
@@ -38,7 +38,7 @@ internal sealed class Packer(
         if (await volumes.Held(caseFile, ct) is { } held)
             return held;
         await Tell(id, 1, ct);
-        // Counted first: what happens while the package is made leaves it out of date.
+        // The sources are counted first, so that anything that happens during packing marks the package as out of date.
         var visits = await dossier.Visits(caseFile, ct);
         var sources = new List<VolumeSource>();
         foreach (var owner in caseFile.Owners().Union(visits.Select(visit => visit.Id)))
@@ -87,7 +87,7 @@ internal sealed class Packer(
         return await workflow.Run<MoveVolume, MoveVolume.To>(volume, new(VolumeState.Packed, $"制成档案包第{volume.Edition}版", Sha256: stored.Sha256), ct);
     }
 
-    // An archive describes each piece by itself, so a receipt says what it is for.
+    // An archive describes each piece separately, so a service receipt's title names the paper that was served.
     private static DossierItem Catalogued(DossierItem item, List<DossierItem> all) =>
         item.Paper is { Code: "DOC36" } receipt && all.Find(each => each.Paper?.Service?.ProofPaperId == (receipt.CorrectsId ?? receipt.Id)) is { } served
             ? item with
@@ -96,7 +96,7 @@ internal sealed class Packer(
             }
             : item;
 
-    // Names of the evidence that counts and of which the package has nothing, or only a part.
+    // Lists the names of valid evidence that is wholly or partly missing from the package.
     private async Task<List<string>> Absent(Case caseFile, List<DossierItem> items, CancellationToken ct)
     {
         var evidence = await db.Set<CaseEvidence>()

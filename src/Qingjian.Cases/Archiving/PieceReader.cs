@@ -5,28 +5,28 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>Reads every document of a file: holds it against its recorded digest, verifies its seal, opens it and counts its pages.</summary>
+/// <summary>Reads every document of a case file: compares it with its recorded digest, verifies its seal, opens it and counts its pages.</summary>
 internal sealed class PieceReader(MattersDb db, FileStore files, PdfConverter converter)
 {
-    // With folder and ending a name stays under 255 bytes, and leaves most of the 260 characters of a Windows path to whoever unpacks it.
+    // With folder and extension, a name stays under 255 bytes and leaves most of the 260 characters of a Windows path to whoever unpacks it.
     private const int LongestTitle = 50;
 
-    // The same bytes lie in a package once.
+    // Identical content is stored only once in a package.
     private readonly Dictionary<string, PlacedContent> placed = [];
 
-    /// <summary>Folder and name without an ending. The ordinal in front makes it unique, and none of the names that Windows reserves.</summary>
+    /// <summary>The folder and name without an extension. The leading ordinal makes the name unique and avoids the names that Windows reserves.</summary>
     public static string Stem(int ordinal, DossierItem item) =>
         FormattableString
             .Invariant($"{(item.Side ? ArchivePackage.Side : ArchivePackage.Main)}{ordinal:000} {Bindery.Plain(item.Title, LongestTitle)}")
             .TrimEnd('.', ' ');
 
-    /// <summary>An unknown ending is kept before <c>.bin</c>, so that nothing in a package runs when it is clicked.</summary>
+    /// <summary>An unknown extension is kept and followed by <c>.bin</c>, so that nothing in a package runs when it is clicked.</summary>
     public static string Ending(StoredFile file) =>
         Bindery.Plain(Path.GetExtension(file.Name).ToLowerInvariant(), 10) is var own && FileKinds.Endings.Contains(own)
             ? own
             : FileKinds.EndingOf(file.Type) ?? $"{own}.bin";
 
-    /// <param name="tell">Gets the percent that is done.</param>
+    /// <param name="tell">Receives the percentage completed.</param>
     public async Task<Outcome<List<VolumePiece>>> Read(IReadOnlyList<DossierItem> items, Func<int, Task> tell, CancellationToken ct)
     {
         var written = new byte[]?[items.Count];
@@ -83,7 +83,7 @@ internal sealed class PieceReader(MattersDb db, FileStore files, PdfConverter co
     private async Task<Outcome<VolumePiece>> Stored(int ordinal, DossierItem item, CancellationToken ct)
     {
         var file = item.File!;
-        // What an officer typed about an informant's file may name him, and the catalogue is read by more people than the 副卷.
+        // What an officer typed about an informant's file may identify the informant, and more people read the catalogue than the 副卷.
         var informed = item.Part == DossierPart.Source;
         if (informed)
             item = item with { Title = "[案源材料]", By = "[不予著录]" };

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Archiving;
 internal static class ReadVolume
 {
     /// <param name="Volume">Null until the closed case is listed.</param>
-    /// <param name="ProposedTerm">What it gets when it is archived without a choice.</param>
+    /// <param name="ProposedTerm">The retention term that the volume gets if none is chosen when it is archived.</param>
     /// <param name="Outdated">The case has changed since its newest package.</param>
     /// <param name="Editions">The newest first.</param>
     internal sealed record View(ListVolumes.Row? Volume, ArchiveTerm ProposedTerm, bool Outdated, IReadOnlyList<Edition> Editions);

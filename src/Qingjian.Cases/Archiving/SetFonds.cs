@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary.ClosingStage;
 
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>Reads and sets the fonds of the caller's bureau. Numbers that were given stay as they are.</summary>
+/// <summary>Reads and sets the fonds of the caller's bureau. Archive numbers that were already assigned do not change.</summary>
 internal static class SetFonds
 {
     internal sealed record Request(
@@ -14,8 +14,8 @@ internal static class SetFonds
         [FormField("一般案卷的保管期限", Optional = true, Hint = "按本单位的档案保管期限表；归档时仍可逐卷选择")] ArchiveTerm? UsualTerm = null
     );
 
-    /// <param name="Version">0 where the bureau has none of its own.</param>
-    /// <param name="Code">Empty where none holds for it.</param>
+    /// <param name="Version">0 if the bureau has no fonds of its own.</param>
+    /// <param name="Code">Empty if no fonds applies to the bureau.</param>
     internal sealed record View(long Version, string Code, string Archive, string ArchiveCode, int? UsedUpTo, ArchiveTerm? UsualTerm);
 
     public static async Task<Ok<View>> Read(MattersDb db, Volumes volumes, CancellationToken ct) =>

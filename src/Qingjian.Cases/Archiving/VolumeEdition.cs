@@ -20,7 +20,7 @@ internal sealed class VolumeEdition
     public long Size { get; init; }
     public int Pieces { get; init; }
 
-    /// <summary>Of the pieces whose pages could be counted.</summary>
+    /// <summary>The total pages of the pieces whose pages could be counted.</summary>
     public int Pages { get; init; }
     public required IReadOnlyList<PackageCheck> Checks { get; init; }
 
@@ -33,7 +33,7 @@ internal sealed class VolumeEdition
 /// <param name="Detail">What was found, or why it was not checked.</param>
 internal sealed record PackageCheck(string Quality, string Name, PackageFinding Finding, string Detail);
 
-/// <summary>A check that fails leaves no package, so there is no word for that here.</summary>
+/// <summary>A failed check prevents the package from being made, so there is no value for failure.</summary>
 internal enum PackageFinding
 {
     [Label("通过", Tone.Good)]

@@ -5,10 +5,10 @@ namespace Qingjian.Cases.Archiving;
 
 /// <summary>件: one document of a volume, with its files in the package and what was found when they were read.</summary>
 /// <param name="Ordinal">件号, from 1.</param>
-/// <param name="Files">The one to read stands first.</param>
+/// <param name="Files">The file meant for reading comes first.</param>
 internal sealed record VolumePiece(int Ordinal, DossierItem Item, IReadOnlyList<PlacedContent> Files)
 {
-    /// <summary>Null where it has none, or they could not be counted.</summary>
+    /// <summary>Null if the piece has no pages, or they could not be counted.</summary>
     public int? Pages { get; init; }
 
     /// <summary>Name of the seal whose signatures were verified; null without one.</summary>
@@ -20,10 +20,10 @@ internal sealed record VolumePiece(int Ordinal, DossierItem Item, IReadOnlyList<
     /// <summary>Whether it could be opened; null for a format that the program does not read.</summary>
     public bool? Opens { get; init; }
 
-    /// <summary>It is an informant's file without its position.</summary>
+    /// <summary>Whether the piece is an informant's file whose location data was removed.</summary>
     public bool Blanked { get; init; }
 
-    /// <summary>Its format is not one that the program takes as a document, picture, film or sound.</summary>
+    /// <summary>Whether the format is one that the program does not recognise as a document, picture, video or audio.</summary>
     public bool Strange { get; init; }
 
     public static PlacedContent Content(string path, byte[] bytes) =>

@@ -2,13 +2,13 @@ using Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>How far one of the things in a volume had come when the newest package was made. Steps and seals are only ever added or annulled, so other
-/// counts mean that the package is out of date, whichever act caused it.</summary>
+/// <summary>The counts of one entity in a volume at the time when the newest package was made. History entries and seals are only ever added or annulled, so
+/// different counts mean that the package is out of date, whichever action caused it.</summary>
 internal sealed class VolumeSource
 {
     public const string Changed = "档案包制成以后，案件又有新的办理记录、签名或者用印变化。";
 
-    // Every publication ends after its term, and a linked case tells of its own acts. Neither changes this file.
+    // Every publication ends after its term, and a linked case reports its own actions. Neither changes this case file.
     private static readonly string[] Beside = ["case.published", "case.follow-linked"];
 
     public required string VolumeId { get; init; }

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Officers;
 
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>Finds and begins volumes, and gives them their 档号.</summary>
+/// <summary>Finds and creates volumes, and assigns their 档号.</summary>
 internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
 {
     private static readonly Rule<(Refusal? Taken, bool HasFonds)>[] Unique =
@@ -15,7 +15,7 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
 
     public static readonly Refusal NoCase = Refusal.Of("no-case", "没有找到这卷档案的案件，或者它的执法机关已不在“机构”中，请联系系统管理员。");
 
-    /// <summary>A typed code with half-width letters, digits and dashes.</summary>
+    /// <summary>Normalises a typed code to half-width letters, digits and dashes.</summary>
     public static string Plain(string? typed) =>
         string.Concat(UserInput.Line(typed ?? "").Select(sign => sign is '－' or (>= '０' and <= '９') or (>= 'Ａ' and <= 'ｚ') ? (char)(sign - 0xFEE0) : sign));
 
@@ -53,7 +53,7 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
             Term = await Proposed(caseFile, ct),
         };
 
-    /// <summary>Why the file of a case may not leave now; null when it may.</summary>
+    /// <summary>Checks that the case file may go to the archive now.</summary>
     public async Task<Refusal?> Held(Case caseFile, CancellationToken ct) =>
         !(caseFile.State == CaseState.Closed || caseFile is { OnTheSpot: true, State: CaseState.Revoked })
             ? Refusal.Of("case-reopened", $"案件现在是“{caseFile.State.InChinese()}”，请在重新结案并归档以后制作档案包。")
@@ -61,7 +61,7 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
             ? Refusal.Of("still-sealed", "案件仍在保密中，不能制作档案包。请先由专案的负责人解除保密。")
         : null;
 
-    /// <summary>Gives a volume its number and term. One that is archived again keeps its number unless another is typed.</summary>
+    /// <summary>Assigns a volume's number and term. A volume that is archived again keeps its number unless another is typed.</summary>
     public async Task<Refusal?> Enter(CaseVolume volume, Case caseFile, ArchiveCase.Request request, UnitOfWork work)
     {
         var fonds = await FondsOf(volume.Division, work.Cancellation);
@@ -87,10 +87,10 @@ internal sealed class Volumes(MattersDb db, ArchiveLaw law, IStandIns standIns)
         return null;
     }
 
-    /// <summary>Keeps the volume's number for it with the next commit, or says that another has it.</summary>
+    /// <summary>Reserves the volume's number with the next commit, or refuses if another volume has it.</summary>
     public async Task<Refusal?> Claim(CaseVolume volume, CancellationToken ct)
     {
-        // The counter's row is locked until the commit, so two who type the same number take turns.
+        // The counter's row is locked until the commit, so two users who type the same number are handled one after the other.
         await db.NextNumber("volume-claim", volume.AgencyId, 0, ct);
         var given = await db.Set<VolumeNumber>().FindAsync([volume.Number, volume.AgencyId], ct)
             ?? db.Add(

@@ -4,8 +4,8 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Archiving;
 
-/// <summary>Marks the volumes whose case has changed since their package was made, and notes why others cannot be archived yet.
-/// The page of a volume and a hand-over look for themselves.</summary>
+/// <summary>Marks the volumes whose case has changed since their package was made, and notes why others cannot be archived yet. A volume's page and a hand-over
+/// make their own checks.</summary>
 [Job("核对档案包是否过时")]
 internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase archive, SubProcedureStore procedures, Debts debts, Workflow<CaseVolume> workflow)
     : QueuedJob("volume")
@@ -14,7 +14,7 @@ internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase ar
 
     protected override int Portion => 500;
 
-    // The queue names cases and the things in their files; the answer names cases.
+    // The queue holds ids of cases and of the entities in their files; the result holds case ids.
     protected override async Task<List<string>> Find(string[]? changed, CancellationToken ct)
     {
         var watched = db.Set<CaseVolume>().Where(each => each.State == VolumeState.Waiting || CaseVolume.WithPackage.Contains(each.State));
@@ -50,14 +50,14 @@ internal sealed class WatchVolumes(MattersDb db, Volumes volumes, ArchiveCase ar
         var (today, caseFile) = (db.Today, await volumes.CaseOf(volume.CaseId, ct));
         var why = caseFile is null ? Volumes.NoCase : await volumes.Held(caseFile, ct) ?? await archive.Awaits(caseFile, ct);
         var said = why?.Message;
-        // It only repeats what the case says, so it takes no version and no audit record.
+        // The obstacle only mirrors the case, so it needs no new version and no audit record.
         if (said != volume.Obstacle)
             await db.Set<CaseVolume>()
                 .Where(each => each.Id == volume.Id && each.State == VolumeState.Waiting)
                 .ExecuteUpdateAsync(set => set.SetProperty(each => each.Obstacle, said), ct);
         if (why is null)
             return;
-        // Most wait for months until the time to sue is over. The few others are looked at daily.
+        // Most volumes wait for months until the time to sue is over. The few others are checked daily.
         var last = why.Code == ArchiveCase.SuitOpen ? CourtWindow.ContestedUntil(caseFile!, await debts.ClocksOf(caseFile!, ct)) : null;
         await LookAgain(volume.CaseId, BeijingTime.StartOf((last ?? today).AddDays(1)), ct);
     }

@@ -5,9 +5,9 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Cases.Binding;
 
-/// <summary>How far the binding has come.</summary>
+/// <summary>The progress of binding a case file.</summary>
 /// <param name="Done">Documents that are ready.</param>
-/// <param name="Total">All documents; when all are ready, catalogue and binding are left.</param>
+/// <param name="Total">All documents. When all are ready, only the catalogue and the binding remain.</param>
 internal sealed record BindingProgress(int Done, int Total);
 
 /// <summary>Makes the three forms of a case file: a zip of the originals, one PDF, and the bundle for a court.</summary>
@@ -24,14 +24,14 @@ internal sealed partial class Bindery(
     [GeneratedRegex(@"[\\/:*?""<>|\p{C}]")]
     private static partial Regex Forbidden { get; }
 
-    // Acts whose records tell what was said within the agency, or where the case came from.
+    // Matches the actions whose records show the agency's internal discussions, or where the case came from.
     [GeneratedRegex("review|discuss|return|propose-filing|hearing-report")]
     private static partial Regex InnerAct { get; }
 
-    /// <summary>案卷, number and party, fit to be the name of a file.</summary>
+    /// <summary>Builds a valid file name from 案卷, the case number and the party.</summary>
     public static string Name(Case caseFile) => Plain($"案卷 {(caseFile.Number.Length > 0 ? caseFile.Number : caseFile.ClueNumber)} {caseFile.Party.Name}");
 
-    /// <summary>The steps of the case, its tracks and its visits.</summary>
+    /// <summary>Checks the steps of the case, its tracks and its visits against the evidence log.</summary>
     public async Task<ProvedLine> Line(Case caseFile, bool sign, CancellationToken ct) =>
         await proofs.Of(
             [.. Dossier.Objects(caseFile), .. (await dossier.Visits(caseFile, ct)).Select(visit => new EvidenceObject("inspection", visit.Id))],
@@ -39,7 +39,7 @@ internal sealed partial class Bindery(
             ct
         );
 
-    /// <summary>Every document as it was issued or taken in.</summary>
+    /// <summary>Writes a zip of every document as it was issued or received.</summary>
     public async Task Zip(Case caseFile, Stream into, CancellationToken ct)
     {
         var items = await Items(caseFile, ct);
@@ -63,9 +63,9 @@ internal sealed partial class Bindery(
     public async Task<Outcome<byte[]>> Pdf(Case caseFile, Func<BindingProgress, Task> tell, CancellationToken ct) =>
         await Bind(caseFile, await Items(caseFile, ct), tell, ct);
 
-    /// <summary>A zip of the 正卷 as PDF and the bundle that proves it. Nothing of the 副卷, of the clue or of who informed is in either.</summary>
+    /// <summary>Writes a zip of the 正卷 as a PDF and the bundle that proves it. Neither contains anything about the 副卷, the clue or the informant.</summary>
     /// <param name="scratch">An empty file for the inner zip.</param>
-    /// <returns>Why there is none; null when it was written.</returns>
+    /// <returns>Why the zip could not be made; null if it was written.</returns>
     public async Task<Refusal?> ForCourt(Case caseFile, Stream into, Stream scratch, Func<BindingProgress, Task> tell, CancellationToken ct)
     {
         var all = await Items(caseFile, ct);
@@ -81,7 +81,7 @@ internal sealed partial class Bindery(
         return null;
     }
 
-    /// <summary>The documents, with the proved time line at the end of the 正卷.</summary>
+    /// <summary>The documents, with the verified history at the end of the 正卷.</summary>
     public async Task<List<DossierItem>> Items(Case caseFile, CancellationToken ct)
     {
         var items = (await dossier.Of(caseFile, ct)).ToList();
@@ -112,7 +112,7 @@ internal sealed partial class Bindery(
         );
     }
 
-    /// <summary>What proves the documents that are shown, without the records that tell of the 副卷.</summary>
+    /// <summary>Builds the proof for the documents shown, leaving out the records that reveal anything about the 副卷.</summary>
     public async Task<BundleRequest> Bundle(Case caseFile, List<DossierItem> shown, List<DossierItem> side, CancellationToken ct)
     {
         var visits = new List<BundleRequest>();
@@ -136,7 +136,7 @@ internal sealed partial class Bindery(
             .ToHashSet();
         var ids = objects.ConvertAll(each => each.Id);
         var steps = await db.Set<Step>().AsNoTracking().Where(step => ids.Contains(step.ObjectId)).ToListAsync(ct);
-        // Of a task only its papers go along: its steps repeat the clue.
+        // Only a task's papers are included, because its steps repeat the clue.
         var withheld = steps.Where(step => step.ObjectType == "task" || InnerAct.IsMatch(step.Kind) || inner.Contains(step.Sha256 ?? ""));
         var exhibits = shown.Where(item => item.File is not null).ToList();
         return new(
@@ -170,7 +170,7 @@ internal sealed partial class Bindery(
 
     private static string Ending(DossierItem item) => item.Docx is not null ? ".docx" : Plain(Path.GetExtension(item.File!.Name).ToLowerInvariant());
 
-    /// <summary>Without what no file system takes.</summary>
+    /// <summary>Removes the characters that file systems reject, and limits the length.</summary>
     public static string Plain(string name, int max = 80)
     {
         var plain = Forbidden.Replace(name, "");

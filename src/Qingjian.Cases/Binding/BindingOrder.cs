@@ -2,7 +2,7 @@ using static Qingjian.Cases.Binding.DossierPart;
 
 namespace Qingjian.Cases.Binding;
 
-/// <summary>Where each kind of paper lies in the file. Within a part, papers follow their days.</summary>
+/// <summary>The part of the case file to which each kind of paper belongs. Within a part, papers are ordered by date.</summary>
 internal static class BindingOrder
 {
     private static readonly Dictionary<string, DossierPart> Parts = new (DossierPart Part, string Codes)[]

@@ -5,7 +5,8 @@ using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Binding;
 
-/// <summary>Sheets for what a case rests on and the program holds only as data: monitoring data and their review, the party's words, and payments.</summary>
+/// <summary>Builds sheets for the parts of a case that the program holds only as data: monitoring data and their review, the party's statements, and
+/// payments.</summary>
 internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
 {
     public async Task<List<DossierItem>> Of(Case caseFile, CancellationToken ct) =>
@@ -35,7 +36,7 @@ internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
         var items = new List<DossierItem>();
         foreach (var piece in pieces)
         {
-            // A piece names the first verdict of its clue and stands for all of them.
+            // A piece of evidence refers to the first verdict of its clue and represents all the clue's verdicts.
             List<string> ids = [.. clues.Where(clue => clue.VerdictIds.Contains(piece.OriginId)).SelectMany(clue => clue.VerdictIds).Union([piece.OriginId])];
             var printed = await verdicts.Of(ids, ct);
             if (printed.Count == 0)
@@ -62,7 +63,7 @@ internal sealed class CaseRecords(MattersDb db, IPrintedVerdicts verdicts)
         }
         if (caseFile.Defence is { Statement: { } words, StatedAt: { } stated })
             yield return OfParty(caseFile, "陈述申辩内容", words, caseFile.Defence.StatedByName, stated, caseFile.Defence.StatedOn);
-        // A waiver on paper lies in the file itself.
+        // A waiver on paper is already in the case file as a document.
         if (caseFile.Defence is { WaiverText: { } waiver, WaivedAt: { } waived, WaiverFileId: null })
             yield return OfParty(caseFile, "放弃陈述申辩声明", waiver, Online(caseFile.Defence.WaivedByName), waived);
         if (caseFile.Execution?.Payments is { Count: > 0 } payments)

@@ -17,28 +17,28 @@ namespace Qingjian.Cases.Binding;
 /// <param name="Day">Its Beijing day.</param>
 internal sealed record DossierItem(DossierPart Part, string Title, string? Number, string By, DateOnly Day)
 {
-    /// <summary>In the 副卷.</summary>
+    /// <summary>Whether the document is in the 副卷.</summary>
     public bool Side => Part >= DossierPart.Source;
 
-    /// <summary>The paper, where it is one that was issued.</summary>
+    /// <summary>The paper, if the document is an issued paper.</summary>
     public Paper? Paper { get; init; }
 
-    /// <summary>Where that paper bears the official seal.</summary>
+    /// <summary>Set if that paper carries the official seal.</summary>
     public StampedPaper? Stamped { get; init; }
 
     /// <summary>Gives the DOCX of a paper or record; null for a file.</summary>
     public Func<Task<byte[]>>? Docx { get; init; }
 
-    /// <summary>Evidence as it was taken in; null for a paper.</summary>
+    /// <summary>The evidence file as received; null for a paper.</summary>
     public StoredFile? File { get; init; }
 
-    /// <summary>The piece of evidence without a file that it shows whole.</summary>
+    /// <summary>The id of a piece of evidence that has no file and that this document shows in full.</summary>
     public string? EvidenceId { get; init; }
 
-    /// <summary>It lies in the record of the visit, whose sheets show it.</summary>
+    /// <summary>Whether the file is already shown in the sheets of the visit's record.</summary>
     public bool InRecord { get; init; }
 
-    /// <summary>The page that opens its file, where that may have been uploaded in another area.</summary>
+    /// <summary>The page that opens the document's file, for a file that may have been uploaded in another area.</summary>
     public string? Path { get; init; }
 }
 
@@ -47,11 +47,11 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
 {
     private const string Complaint = "public_complaint";
 
-    /// <summary>The sealed records of its visits, the first first.</summary>
+    /// <summary>Lists the sealed records of the case's visits, oldest first.</summary>
     public async Task<IReadOnlyList<Inspection>> Visits(Case caseFile, CancellationToken ct)
     {
         var further = db.Set<CaseEvidence>().Where(e => e.CaseId == caseFile.Id && e.Origin == "inspection").Select(e => e.OriginId);
-        // A penalty on the spot names no record: it rests on the visit of its clue.
+        // An on-the-spot penalty refers to no record; it is based on the visit of its clue.
         var task = caseFile.OnTheSpot ? await db.Clues.Where(clue => clue.Id == caseFile.ClueId).Select(clue => clue.TaskId).SingleOrDefaultAsync(ct) : null;
         return await db
             .Inspections.AsNoTracking()
@@ -60,11 +60,12 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
             .ToListAsync(ct);
     }
 
-    /// <summary>The case and its side tracks.</summary>
+    /// <summary>The case and its sub-procedures.</summary>
     public static List<EvidenceObject> Objects(Case caseFile) =>
         [new(caseFile.OnTheSpot ? "spot-penalty" : "case", caseFile.Id), .. caseFile.Companions().Select(track => new EvidenceObject(track.Type, track.Id))];
 
-    /// <summary>The documents in their order. Behind each paper lie its notice, proof of service and corrections; each file lies there once.</summary>
+    /// <summary>Lists the documents in order. Each paper is followed by its notice, proof of service and corrections, and each file appears only
+    /// once.</summary>
     public async Task<IReadOnlyList<DossierItem>> Of(Case caseFile, CancellationToken ct)
     {
         var visits = await Visits(caseFile, ct);
@@ -85,7 +86,7 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
         groups.AddRange((await Files(caseFile, papers, ct)).Select(item => new List<DossierItem> { item }));
         groups.AddRange((await records.Of(caseFile, ct)).Select(item => new List<DossierItem> { item }));
         groups.AddRange(await Enclosures(opinions, ct));
-        // The report on the investigation sums up the evidence before it; the approval of a visit stands before its record.
+        // The investigation report follows the evidence that it sums up, and the approval of a visit precedes its record.
         return
         [
             .. groups
@@ -97,7 +98,7 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
         ];
     }
 
-    // An expert advises the agency and proves nothing: like the paper of his opinion, what he enclosed lies in the 副卷.
+    // An expert's opinion is advice to the agency, not evidence, so its enclosures go in the 副卷 with the opinion itself.
     private async Task<IEnumerable<List<DossierItem>>> Enclosures(IReadOnlyList<ExpertAdvice> opinions, CancellationToken ct)
     {
         var stored = await files.FindNamed([.. opinions.SelectMany(each => each.EnclosureIds)], ct);
@@ -115,7 +116,7 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
             ];
     }
 
-    // Papers of another case that are evidence here, as the orders behind a daily fine. They are copies: the log of that case stays with it.
+    // Papers of another case that are evidence here, such as the orders behind a daily fine. They are copies, so that case's log entries are not included.
     private async Task<IEnumerable<List<DossierItem>>> Copies(Case caseFile, CancellationToken ct)
     {
         var cited = db.Set<CaseEvidence>().Where(e => e.CaseId == caseFile.Id && e.Origin == "paper").Select(e => e.OriginId);
@@ -154,7 +155,7 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
                     Docx = () => Task.FromResult(PaperWriter.Write(sheet.Page, PaperLook.Official, sheet.At, null)),
                     Path = $"/papers/{paper.Id}",
                 };
-            // The notice of a visit has the signed receipt alone.
+            // The notice of a visit has only the signed receipt, without a proof-of-service paper.
             if (paper.Service is { ProofPaperId: "", ProofFileId: { } only } && proofs.TryGetValue(only, out var signed))
                 yield return new(part, $"送达凭证（{paper.Title}）", null, caseFile.Agency.Name, paper.Service.ReceivedOn) { File = signed };
             foreach (var next in Behind(paper))
@@ -167,8 +168,8 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
         }
     }
 
-    // A kind that has no place of its own lies with the others of its track. What nobody outside was to get stays in the 副卷,
-    // and so does an approval that repeats a complaint.
+    // A kind of paper without a part of its own goes with the other papers of its track. Papers not meant for outsiders stay in the 副卷, as does an approval
+    // that repeats a complaint.
     private static DossierPart PartOf(Paper paper, Case caseFile, List<Paper> papers) =>
         (paper.Code == "DOC02" && (caseFile.SourceCode == Complaint || caseFile.OnTheSpot) ? DossierPart.Source : BindingOrder.Of(paper.Code))
         ?? (paper.OwnerId == caseFile.Id ? null : PartOfOwner(paper.OwnerId, papers))
@@ -200,7 +201,7 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
         return items;
     }
 
-    // Evidence, what the party handed in, and whatever else an act on the case or a track entered into the log.
+    // Evidence, what the party handed in, and whatever else an action on the case or a sub-procedure entered into the evidence log.
     private async Task<List<DossierItem>> Files(Case caseFile, List<Paper> papers, CancellationToken ct)
     {
         var evidence = await db.Set<CaseEvidence>()
@@ -234,7 +235,7 @@ internal sealed class Dossier(MattersDb db, FileStore files, PrintedRecord print
         static DossierItem Item(DossierPart part, StoredFile each, string by) => new(part, NameOf(each), null, by, BeijingTime.DayOf(each.At)) { File = each };
     }
 
-    // What an informant handed in. A case that came of another shares those pieces and has no clue of its own.
+    // Finds the files that an informant handed in. A case derived from another shares those files and has no clue of its own.
     private async Task<List<string>?> Informed(Case caseFile, CancellationToken ct)
     {
         var first = caseFile.FirmCaseId ?? caseFile.OriginalId ?? caseFile.Id;

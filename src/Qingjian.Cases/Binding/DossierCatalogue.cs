@@ -10,7 +10,7 @@ internal static class DossierCatalogue
     /// <summary>The catalogue as DOCX.</summary>
     /// <param name="caseFile">The case.</param>
     /// <param name="items">Its documents in order.</param>
-    /// <param name="places">Where each lies: a page or a name.</param>
+    /// <param name="places">Where each document is found: a page number or a file name.</param>
     /// <param name="place">Heading of that column.</param>
     public static byte[] Docx(Case caseFile, IReadOnlyList<DossierItem> items, IReadOnlyList<string> places, string place)
     {

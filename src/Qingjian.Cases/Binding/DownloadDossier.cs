@@ -3,21 +3,21 @@ using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Cases.Binding;
 
-/// <summary>The whole case file in one click. With <c>progress=true</c> the answer is lines of JSON that tell how far it is, then a line with name and size
-/// and the file behind it, or a line with the refusal: one request, so it needs no state and any process may answer it.</summary>
+/// <summary>Downloads the whole case file. With <c>progress=true</c> the response is JSON lines that report progress, then either a line with the name and size
+/// followed by the file, or a line with the refusal. It is a single request, so it needs no state and any process may answer it.</summary>
 internal static class DownloadDossier
 {
     private const string ZipType = "application/zip",
         PdfType = "application/pdf";
 
-    // Writes the file, or says why not.
+    // Writes the file, or returns the reason why it cannot.
     private delegate Task<Refusal?> Making(Case caseFile, Stream into, Func<BindingProgress, Task> tell);
 
     internal sealed record Asked(string Id, MattersDb Db, Bindery Bindery, MainDatabase House, AuditTrail Trail, HttpContext Http, bool Progress = false)
     {
         public CancellationToken Stop() => Http.RequestAborted;
 
-        // Evidence may be films: files are made on the disk of the house.
+        // Evidence may be videos, so temporary files are made on the installation's disk.
         public FileStream Scratch() => TemporaryFile.Open(Path.Combine(House.Folder, "tmp"));
     }
 

@@ -3,7 +3,7 @@ using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Cases.Binding;
 
-/// <summary>办案经过存证核对表: the time line with the place of each step in the evidence log. Reasons are left out: they may be the agency's own.</summary>
+/// <summary>办案经过存证核对表: the history with the position of each entry in the evidence log. Reasons are left out: they may be internal to the agency.</summary>
 internal static class ProvedSteps
 {
     public const string Title = "办案经过存证核对表";

@@ -2,10 +2,10 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Binding;
 
-/// <summary>The page of the whole file: what lies in it, and its time line held against the evidence log.</summary>
+/// <summary>The page of the whole case file: its contents, and its history checked against the evidence log.</summary>
 internal static class ReadDossier
 {
-    /// <param name="Finding">What the check of the time line found.</param>
+    /// <param name="Finding">What the check of the history found.</param>
     /// <param name="Whole">No step differs from the log, and none is lost.</param>
     internal sealed record Contents(string Title, string Number, IReadOnlyList<Item> Items, IReadOnlyList<Line> Steps, string Finding, bool Whole);
 

@@ -12,7 +12,7 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Workflow<CauseDraf
         /// <summary>The cause to change; null for a new one.</summary>
         public string? Code { get; init; }
 
-        /// <summary>The version to go back to, nought for the shipped one; null begins with the one in force.</summary>
+        /// <summary>The version to go back to, or 0 for the shipped version. Null starts from the version in force.</summary>
         public int? From { get; init; }
 
         /// <summary>A case whose typed basis the new cause begins with.</summary>
@@ -77,7 +77,7 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Workflow<CauseDraf
         return draft;
     }
 
-    // L001, L002: no release ships a code of that letter.
+    // Local codes are L001, L002 and so on, because no release ships a code with that letter.
     private async Task<string> NextCode(CauseCatalogue catalogue, CancellationToken ct)
     {
         var taken = (await db.Set<CauseDraft>().Select(each => each.Code).Distinct().ToListAsync(ct)).ToHashSet();
@@ -87,7 +87,7 @@ internal sealed class BeginCause(MattersDb db, Rulebook book, Workflow<CauseDraf
             .First(code => !taken.Contains(code) && catalogue.Entry(code) is null);
     }
 
-    // The first day of the regulation is for the lawyer to enter.
+    // The regulation's first day is left for the lawyer to enter.
     private async Task<CauseEntry?> OfCase(string id, string code, string? area, CauseCatalogue catalogue, CancellationToken ct)
     {
         var caseFile = await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct);

@@ -2,7 +2,7 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Cases.Catalogue;
 
-/// <summary>案由库: the catalogue of causes as officers read it and the legal desk keeps it.</summary>
+/// <summary>案由库: the catalogue of causes, which officers read and the legal desk maintains.</summary>
 internal static class CatalogueModule
 {
     public static IServiceCollection AddCatalogue(this IServiceCollection services) =>

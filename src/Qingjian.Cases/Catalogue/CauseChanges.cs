@@ -2,22 +2,22 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Catalogue;
 
-/// <summary>One thing that two versions of a cause say differently.</summary>
+/// <summary>One difference between two versions of a cause.</summary>
 /// <param name="Where">The basis or tier in words; empty for the cause as a whole.</param>
-/// <param name="Before">Null where the older one says nothing.</param>
-/// <param name="After">Null where the newer one says nothing.</param>
-/// <param name="Basis">Place of the basis in the newer one, from nought.</param>
-/// <param name="Tier">Place of the tier in that basis.</param>
+/// <param name="Before">Null if the older version has no value.</param>
+/// <param name="After">Null if the newer version has no value.</param>
+/// <param name="Basis">The zero-based index of the basis in the newer version.</param>
+/// <param name="Tier">The index of the tier in that basis.</param>
 internal sealed record CauseChange(string Where, string What, string? Before, string? After, int? Basis, int? Tier)
 {
-    /// <summary>It was changed after the second person sent the draft back.</summary>
+    /// <summary>Whether the change was made after the second person sent the draft back.</summary>
     public bool Fresh { get; init; }
 }
 
-/// <summary>Sets two versions of a cause side by side, in words.</summary>
+/// <summary>Describes the differences between two versions of a cause.</summary>
 internal static class CauseChanges
 {
-    /// <summary>The elements of causes by their words.</summary>
+    /// <summary>The Chinese names of the elements of causes, by key.</summary>
     public static readonly IReadOnlyDictionary<string, string> Elements = new Dictionary<string, string>
     {
         ["water"] = "水",
@@ -36,7 +36,7 @@ internal static class CauseChanges
         ["ecology"] = "生态",
     };
 
-    /// <summary>The regimes of bases by their words.</summary>
+    /// <summary>The Chinese names of the regimes of bases, by key.</summary>
     public static readonly IReadOnlyDictionary<string, string> Regimes = new Dictionary<string, string>
     {
         ["code"] = "生态环境法典",
@@ -49,7 +49,7 @@ internal static class CauseChanges
 
     /// <param name="before">Null for a new cause.</param>
     /// <param name="after">The newer version.</param>
-    /// <param name="area">Names a division.</param>
+    /// <param name="area">Returns the name of a division.</param>
     public static List<CauseChange> Between(CauseEntry? before, CauseEntry after, Func<string, string>? area = null)
     {
         var (old, now) = (Lines(before, area).ToList(), Lines(after, area).ToList());
@@ -63,7 +63,7 @@ internal static class CauseChanges
         ];
         return changes.FindAll(change => change.Before != change.After);
 
-        // Of a list only what went and what came.
+        // For a list, only the removed and the added items are shown.
         static CauseChange Listed(string what, IReadOnlyList<string> was, IReadOnlyList<string> now) =>
             new("", what, Joined(was.Except(now)), Joined(now.Except(was)), null, null);
     }

@@ -25,7 +25,7 @@ internal sealed class CauseDraft : IStateful<CauseDraftState>, IInstallationWide
     public required string Id { get; init; }
     public required string Code { get; init; }
 
-    /// <summary>Its place among the bureau's versions of the cause, from 1.</summary>
+    /// <summary>The draft's position among the bureau's versions of the cause, starting at 1.</summary>
     public int Number { get; init; }
     public required string Name { get; set; }
 
@@ -38,16 +38,16 @@ internal sealed class CauseDraft : IStateful<CauseDraftState>, IInstallationWide
     /// <summary>The shipped cause of that time; null for one of the bureau's own.</summary>
     public string? ShippedText { get; init; }
 
-    /// <summary>What the second person saw when he last sent it back.</summary>
+    /// <summary>The text that the second person saw when last sending the draft back.</summary>
     public string? ReturnedText { get; set; }
 
-    /// <summary>A release had corrected the shipped cause, so the draft may confirm the bureau's version as it is.</summary>
+    /// <summary>Whether a release has corrected the shipped cause, in which case the draft may confirm the bureau's version unchanged.</summary>
     public bool FollowsRelease { get; init; }
 
-    /// <summary>The installation's division, in whose inbox it lies.</summary>
+    /// <summary>The installation's division, in whose inbox the draft appears.</summary>
     public string? Area { get; init; }
 
-    /// <summary>Ids of all who wrote in it or sent it; none of them confirms it.</summary>
+    /// <summary>The ids of everyone who edited or submitted the draft. None of them may confirm it.</summary>
     public string Writers { get; set; } = "";
     public string Reason { get; set; } = "";
     public CauseDraftState State { get; set; }
@@ -56,12 +56,12 @@ internal sealed class CauseDraft : IStateful<CauseDraftState>, IInstallationWide
     public DateTimeOffset DraftedAt { get; init; }
     public DateTimeOffset SavedAt { get; set; }
 
-    /// <summary>When it came into its state.</summary>
+    /// <summary>When the draft entered its current state.</summary>
     public DateTimeOffset MovedAt { get; set; }
     public string? ConfirmedByName { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Where the law file of a version lies.</summary>
+    /// <summary>The path of a version's law file.</summary>
     public static string PathOf(string code, int number) => $"{OwnLaw.Folder}causes/{code}/{number:0000}.json";
 
     public CauseEntry Entry() => CauseVersions.Read(Text)!;

@@ -14,13 +14,13 @@ internal static class CauseDraftStateMachine
         .UserAction<RecallCause, EmptyRequest>("recall", "取回修改", Permission.ConfirmRules, From(Waiting).To(Drafting))
         .UserAction<WithdrawCause, ReasonRequest>("withdraw", "放弃草案", Permission.ConfirmRules, From(Drafting).To(Withdrawn));
 
-    /// <summary>The catalogue holds for the whole installation: why the caller's post is too small to change it, or null.</summary>
+    /// <summary>The catalogue applies to the whole installation, so this refuses a caller whose post covers only part of it.</summary>
     public static async Task<Refusal?> NotKeeper(this IInstallationArea area, CancellationToken ct) =>
         await area.NotCovered("案由库", "法制审核起草，再由另一名法制审核人员或者局领导确认", ct) is { } beyond
             ? Refusal.OfCaller("rule-beyond-area", beyond.Message)
             : null;
 
-    /// <summary>Why the caller is not the second person, or null. A small bureau has one lawyer, so a head may be.</summary>
+    /// <summary>Checks that the caller may act as the second person. A small bureau has only one lawyer, so a head may also do so.</summary>
     public static async Task<Refusal?> NotSecond(this IInstallationArea area, CauseDraft draft, UnitOfWork work) =>
         !work.Caller.May(Permission.ConfirmRules) && !work.Caller.May(Permission.DecideCases) ? Refusal.OfCaller("no-duty", "案由草案由法制审核人员或者局领导核对。")
         : draft.IsBy(work.Caller) ? Refusal.OfCaller("own-draft", "起草人不能核对自己的草案，请另一名法制审核人员或者局领导核对。")
@@ -50,7 +50,7 @@ internal sealed class ConfirmCause(IInstallationArea area, CauseReader reader, I
     /// <param name="Reason">What was compared with which text.</param>
     internal sealed record Request(long Version, string Reason) : IRequest, IHasReason
     {
-        /// <summary>He has seen that a citation or an amount is not found in the loaded text, and holds it right all the same.</summary>
+        /// <summary>Whether the confirmer has seen that a citation or an amount is not in the loaded text, and considers the draft correct anyway.</summary>
         public bool DespiteText { get; init; }
     }
 
@@ -91,7 +91,7 @@ internal sealed class SendBackCause(IInstallationArea area) : EntityAction<Cause
     }
 }
 
-/// <summary>取回修改: by one who wrote it, before anybody has confirmed it.</summary>
+/// <summary>取回修改: a writer of the draft recalls it before anybody has confirmed it.</summary>
 internal sealed class RecallCause(IInstallationArea area) : EntityAction<CauseDraft, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(CauseDraft entity, UnitOfWork work) =>

@@ -4,14 +4,14 @@ using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Catalogue;
 
-/// <summary>One thing that keeps a cause from being sent for confirmation.</summary>
-/// <param name="Basis">Place of the basis, from nought; null for the cause as a whole.</param>
-/// <param name="Tier">Place of the tier in that basis.</param>
-/// <param name="Says">Chinese, beginning with the place.</param>
+/// <summary>One fault that prevents a cause from being sent for confirmation.</summary>
+/// <param name="Basis">The zero-based index of the basis; null for the cause as a whole.</param>
+/// <param name="Tier">The index of the tier in that basis.</param>
+/// <param name="Says">The message in Chinese, beginning with the location of the fault.</param>
 internal sealed record CauseFault(int? Basis, int? Tier, string Says);
 
-/// <summary>What a cause must say before officers can work with it.</summary>
-/// <param name="catalogue">The causes beside which it would stand.</param>
+/// <summary>Validates that a cause contains everything officers need to work with it.</summary>
+/// <param name="catalogue">The catalogue to which the cause would be added.</param>
 /// <param name="serves">Whether a division is known and has to do with this installation.</param>
 internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string, bool> serves)
 {
@@ -22,10 +22,10 @@ internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string,
     [GeneratedRegex("^[a-z0-9_-]{1,40}$")]
     private static partial Regex Id { get; }
 
-    /// <summary>Whether the fine counts from a base or a unit that it has to name.</summary>
+    /// <summary>Whether the fine is calculated from a base or a unit that it must name.</summary>
     public static bool NamesItsBase(StatutoryFine fine) => fine.Basis is "times_of" or "percent_of" or "yuan_per";
 
-    /// <summary>Why a cause is too large even for a draft, or null.</summary>
+    /// <summary>Refuses a cause that is too large even for a draft.</summary>
     public static Refusal? TooLarge(CauseEntry entry) =>
         entry.Bases.Count > 60 || entry.Bases.Any(basis => basis.Tiers.Count > 20) || CauseVersions.Write(entry).Length > 200_000
             ? Refusal.Of("cause-too-large", "一个案由最多60条依据，每条依据最多20个档次，全部内容不超过20万个字符。请拆成几个案由。")
@@ -109,7 +109,7 @@ internal sealed partial class CauseFaults(CauseCatalogue catalogue, Func<string,
             yield return "请填写施行日期。";
         if (basis.Until < basis.From || basis.From?.Year is < 1970 or > 2100 || basis.Until?.Year is < 1970 or > 2100)
             yield return "请核对施行日期和最后一日：最后一日不能早于施行日期。";
-        // The time within which any act is punished follows from the first day of the code, as the catalogue has it.
+        // The period of law under which any act is punished depends on the code's first day, as recorded in the catalogue.
         if (catalogue.All.Where(row => row.Regime == "code").Min(row => row.ValidFrom) is { } first)
         {
             if (basis.Regime == "code" && basis.From < first)

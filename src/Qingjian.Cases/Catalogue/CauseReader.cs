@@ -3,9 +3,9 @@ using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Catalogue;
 
-/// <summary>All that the page says about a cause as it stands in the form.</summary>
-/// <param name="Checks">Each citation and amount, held against the text.</param>
-/// <param name="Changes">Against the version before.</param>
+/// <summary>Everything that the page shows about a cause as it is currently filled in.</summary>
+/// <param name="Checks">Each citation and amount, compared with the legal text.</param>
+/// <param name="Changes">The changes from the previous version.</param>
 /// <param name="Bases">In the order of the cause.</param>
 internal sealed record CauseReading(
     IReadOnlyList<CauseFault> Faults,
@@ -15,24 +15,24 @@ internal sealed record CauseReading(
 );
 
 /// <param name="Law">Short name of the law of its penalty.</param>
-/// <param name="Day">The day whose wording it means.</param>
+/// <param name="Day">The day whose wording of the law the basis refers to.</param>
 /// <param name="Area">Name of the area of a local regulation.</param>
 internal sealed record BasisReading(string Law, DateOnly Day, string? Area, IReadOnlyList<TierReading> Tiers)
 {
-    /// <summary>The articles that punished the act before it, or why there are none; null where nobody has listed them.</summary>
+    /// <summary>The articles that punished the act before this basis, or why there are none; null if nobody has listed them.</summary>
     public string? Before { get; init; }
 
     /// <inheritdoc cref="Cause.NeedsAssignment"/>
     public bool NeedsAssignment { get; init; }
 }
 
-/// <param name="Duty">With that of the basis where the tier has none of its own.</param>
-/// <param name="Penalty">The same.</param>
+/// <param name="Duty">The tier's duty, or that of the basis if the tier has none.</param>
+/// <param name="Penalty">The tier's penalty article, or that of the basis if the tier has none.</param>
 /// <param name="Fine">Its range in words.</param>
 /// <param name="Persons">The range for the responsible persons in words.</param>
-/// <param name="Lit">The clauses of the article that name its fine.</param>
-/// <param name="PersonsLit">Those that name the fine on the responsible persons.</param>
-/// <param name="Compared">How its range stands to that of the law before it; null where there is none.</param>
+/// <param name="Lit">The clauses of the article that state the tier's fine, for highlighting.</param>
+/// <param name="PersonsLit">The clauses that state the fine on the responsible persons.</param>
+/// <param name="Compared">How the tier's range compares with that of the previous law; null if there is none.</param>
 internal sealed record TierReading(
     string? Duty,
     string Penalty,
@@ -43,7 +43,7 @@ internal sealed record TierReading(
     string? Compared
 );
 
-/// <summary>Holds a cause against the rules of the catalogue, the texts and an earlier version.</summary>
+/// <summary>Checks a cause against the catalogue's rules, the legal texts and an earlier version.</summary>
 internal sealed class CauseReader(MattersDb db, Rulebook book, Statutes statutes, IDivisions divisions, IHome home)
 {
     public CauseEntry Tidy(CauseEntry typed) => new CauseTidying(statutes).Of(typed);
@@ -59,8 +59,8 @@ internal sealed class CauseReader(MattersDb db, Rulebook book, Statutes statutes
 
     public IReadOnlyList<CheckedCitation> Checks(CauseEntry entry) => statutes.Check(entry, db.Today);
 
-    /// <param name="entry">Tidied.</param>
-    /// <param name="version">The draft or version that it is; null for a cause as it holds now.</param>
+    /// <param name="entry">The cause, already tidied.</param>
+    /// <param name="version">The draft or version that the entry belongs to; null for the cause currently in force.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<CauseReading> Of(CauseEntry entry, CauseDraft? version, CancellationToken ct)
     {
@@ -126,7 +126,7 @@ internal sealed class CauseReader(MattersDb db, Rulebook book, Statutes statutes
         return listed.Rows.Count > 0 ? string.Join('；', named.Distinct()) : $"案由库中没有，施行以前的行为不能按它处罚。{listed.Why}";
     }
 
-    // By the ranges alone. A case weighs its facts and the further penalties too.
+    // Compares only the ranges. An actual case also weighs its facts and the further penalties.
     private string? Compared(CauseEntry entry, CauseBasis basis, FineTier tier)
     {
         if (basis.From is not { Year: > 1 } first || InYuan(tier) is not { } range)

@@ -52,7 +52,7 @@ internal sealed class CauseTidying(Statutes statutes)
             Authority = Filled(basis.Authority),
             Note = Filled(basis.Note),
             Detention = [.. basis.Detention.Select(each => each with { Article = Cited(each.Article) ?? "", When = Filled(each.When) })],
-            // Tiers of an old and a new law answer to each other by these ids.
+            // These ids match the tiers of an old law with those of a new law.
             Tiers =
             [
                 .. basis.Tiers.Select(
@@ -92,7 +92,7 @@ internal sealed class CauseTidying(Statutes statutes)
             Of = CauseFaults.NamesItsBase(fine) ? Filled(fine.Of) : null,
         };
 
-    // What cannot be read stays as it was typed, and is named as a fault.
+    // A citation that cannot be parsed stays as typed, and is reported as a fault.
     private string? Cited(string? typed)
     {
         if (Filled(typed) is not { } text || TypedBasis.Places(text, statutes) is not { } places)

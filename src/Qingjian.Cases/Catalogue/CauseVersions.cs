@@ -4,10 +4,10 @@ using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Cases.Catalogue;
 
-/// <summary>How a version of a cause stands to the shipped one, and the law file that says so.</summary>
+/// <summary>Compares a version of a cause with the shipped cause, and writes the law file that records the difference.</summary>
 internal static class CauseVersions
 {
-    // The catalogue as a whole begins then; each basis has its own days.
+    // The first day of the catalogue as a whole. Each basis has its own dates.
     private const string FirstDay = "2015-01-01";
 
     public static string Write(CauseEntry entry) => JsonSerializer.Serialize(entry, OwnLaw.Json);
@@ -17,7 +17,7 @@ internal static class CauseVersions
     public static bool Same<T>(T one, T other) =>
         JsonNode.DeepEquals(JsonSerializer.SerializeToNode(one, OwnLaw.Json), JsonSerializer.SerializeToNode(other, OwnLaw.Json));
 
-    /// <summary>What a version adds to the shipped cause; null where it changes something that was shipped, and so takes its place.</summary>
+    /// <summary>Finds what a version adds to the shipped cause. Returns null if it changes shipped content and therefore replaces the shipped cause.</summary>
     public static CauseAddition? Addition(CauseEntry? shipped, CauseEntry entry)
     {
         if (shipped is null)
@@ -35,17 +35,18 @@ internal static class CauseVersions
             : null;
     }
 
-    /// <summary>What releases have corrected in a shipped cause since a version took its place.</summary>
+    /// <summary>Lists what releases have corrected in a shipped cause since a local version replaced it.</summary>
     public static List<CauseChange> Released(CauseDraft? inForce, CauseEntry? shipped) =>
         shipped is not null && Read(inForce?.ShippedText) is { } was && Addition(was, inForce!.Entry()) is null
             ? CauseChanges.Between(was, shipped with { Words = was.Words, Told = was.Told })
             : [];
 
-    /// <summary>An earlier version to begin from. One that only added is laid on what is shipped now.</summary>
+    /// <summary>Restores an earlier version as a starting point. A version that only made additions is applied to the currently shipped cause.</summary>
     public static CauseEntry Again(CauseDraft earlier, CauseEntry? shipped) =>
         shipped is not null && Addition(Read(earlier.ShippedText), earlier.Entry()) is { } addition ? addition.On(shipped) : earlier.Entry();
 
-    /// <summary>The law file of a version. It corrects that of the version before; going back to the shipped cause leaves it empty.</summary>
+    /// <summary>Writes the law file of a version. It corrects the previous version's file, and is empty if the version goes back to the shipped
+    /// cause.</summary>
     public static string LawFile(CauseDraft draft, string issuer, string confirmedBy, DateOnly today)
     {
         var (entry, shipped) = (draft.Entry(), Read(draft.ShippedText));

@@ -5,7 +5,8 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Cases.Catalogue;
 
-/// <summary>An undecided case keeps the basis as it was chosen. Its handlers are told while the legal desk's later version says something else.</summary>
+/// <summary>An undecided case keeps its basis as it was chosen. Its handlers get an inbox item for as long as the legal desk's later version differs from
+/// it.</summary>
 internal sealed class ChangedCauseInbox(MattersDb db, Rulebook book) : IInboxSource
 {
     private const string Kind = "案由修改";

@@ -2,7 +2,8 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Catalogue;
 
-/// <summary>What the form of a draft asks while somebody types. An unfinished cause is saved too; its faults only keep it from being sent.</summary>
+/// <summary>The endpoints that a draft's form calls during editing. An unfinished cause is saved too; its faults only prevent it from being
+/// submitted.</summary>
 internal static class EditCause
 {
     internal sealed record Typing(CauseEntry Entry);
@@ -11,7 +12,7 @@ internal static class EditCause
 
     internal sealed record Saved(long Version, DateTimeOffset At);
 
-    /// <summary>Changes nothing.</summary>
+    /// <summary>Checks the cause as typed, without saving anything.</summary>
     public static async Task<Outcome<CauseReading>> Check(
         string id,
         Typing request,

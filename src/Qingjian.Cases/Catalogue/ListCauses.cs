@@ -5,14 +5,14 @@ namespace Qingjian.Cases.Catalogue;
 /// <summary>案由库: every cause, and those that are still being written.</summary>
 internal static class ListCauses
 {
-    /// <param name="Id">Its code.</param>
-    /// <param name="Penalties">The articles that hold today; all of them where none does.</param>
+    /// <param name="Id">The cause's code.</param>
+    /// <param name="Penalties">The articles in force today, or all articles if none is in force.</param>
     /// <param name="Fines">The ranges of those articles.</param>
-    /// <param name="Holds">A basis of it holds today.</param>
+    /// <param name="Holds">Whether a basis of the cause is in force today.</param>
     /// <param name="Own">The bureau wrote it, changed it or added to it.</param>
-    /// <param name="Outdated">A release corrected the shipped cause after the bureau's version took its place.</param>
-    /// <param name="Assignable">An article of it leaves it to the local government to name the department.</param>
-    /// <param name="Searched">All its articles, titles and words.</param>
+    /// <param name="Outdated">Whether a release corrected the shipped cause after the bureau's version replaced it.</param>
+    /// <param name="Assignable">Whether an article of the cause lets the local government name the responsible department.</param>
+    /// <param name="Searched">The searchable text: all the cause's articles, titles and words.</param>
     internal sealed record Listed(
         string Id,
         string Name,
@@ -68,7 +68,7 @@ internal static class ListCauses
 
     public static void Map(RouteGroupBuilder causes) => Definition.Map(causes);
 
-    /// <summary>What lists and pages call the version in force.</summary>
+    /// <summary>The label that lists and pages show for the version in force.</summary>
     public static string EditionOf(CauseDraft? last, CauseEntry? inForce, CauseEntry? shipped) =>
         inForce is null ? "尚未启用"
         : ReferenceEquals(inForce, shipped) ? "随附版本"

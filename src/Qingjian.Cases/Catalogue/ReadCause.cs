@@ -2,17 +2,17 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Catalogue;
 
-/// <summary>The page of one cause: one of its versions, held against the texts.</summary>
+/// <summary>The page of one cause: one of its versions, compared with the legal texts.</summary>
 internal sealed class ReadCause(MattersDb db, Rulebook book, CauseReader reader, Workflow<CauseDraft> workflow, IInstallationArea area)
 {
-    /// <param name="Shown">Number of the version that is shown, nought for the shipped one; null for the cause as it holds now.</param>
+    /// <param name="Shown">The number of the version shown, or 0 for the shipped one; null for the cause currently in force.</param>
     /// <param name="Edition">What the version in force is called.</param>
     /// <param name="Shipped">The program comes with a cause of this code.</param>
-    /// <param name="Versions">The bureau's, with the open draft last.</param>
-    /// <param name="Released">What releases corrected in the shipped cause since the bureau's version took its place.</param>
-    /// <param name="Enacting">The last version is confirmed and does not hold yet.</param>
+    /// <param name="Versions">The bureau's versions, with the open draft last.</param>
+    /// <param name="Released">What releases have corrected in the shipped cause since the bureau's version replaced it.</param>
+    /// <param name="Enacting">Whether the last version is confirmed but not yet in force.</param>
     /// <param name="Keeps">The caller may write drafts.</param>
-    /// <param name="Refused">Why a lawyer may not.</param>
+    /// <param name="Refused">Why the caller, although a lawyer, may not write drafts.</param>
     /// <param name="Next">What the caller may do with the draft, where that is shown.</param>
     internal sealed record Answer(
         CauseEntry Entry,
@@ -30,7 +30,7 @@ internal sealed class ReadCause(MattersDb db, Rulebook book, CauseReader reader,
         Choices Choices
     );
 
-    /// <param name="Version">To be sent back with an act.</param>
+    /// <param name="Version">To be sent back with an action.</param>
     internal sealed record Edition(
         string Id,
         int Number,
@@ -46,8 +46,9 @@ internal sealed class ReadCause(MattersDb db, Rulebook book, CauseReader reader,
     /// <summary>What the form offers.</summary>
     internal sealed record Choices(IReadOnlyDictionary<string, string> Elements, IReadOnlyDictionary<string, string> Regimes, IReadOnlyList<string> Penalties);
 
-    /// <param name="code">Of the cause.</param>
-    /// <param name="number">A version, nought for the shipped one. Without it those who work on an open draft get that, and others the cause in force.</param>
+    /// <param name="code">The cause's code.</param>
+    /// <param name="number">A version number, or 0 for the shipped one. By default, those who work on an open draft get the draft, and others get the cause in
+    /// force.</param>
     public static async Task<Outcome<Answer>> Handle(string code, int? number, ReadCause read, CancellationToken ct) =>
         await read.Of(code, number, ct) is { } answer ? answer : Refusal.NotFound;
 

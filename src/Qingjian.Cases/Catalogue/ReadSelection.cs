@@ -2,12 +2,13 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Catalogue;
 
-/// <summary>Offers what the words that a lawyer selected in an article say. It only fills the form, which he reads before he sends it.</summary>
+/// <summary>Suggests form values from the words that a lawyer selected in an article. It only fills in the form, which the lawyer reviews before
+/// submitting.</summary>
 internal static partial class ReadSelection
 {
     private const int Longest = 1000;
 
-    // Alternatives as articles write them.
+    // The wordings that articles use for penalties, and the kinds that each means.
     private static readonly (string Words, string[] Kinds)[] Penalties =
     [
         ("警告", ["警告"]),
@@ -24,10 +25,10 @@ internal static partial class ReadSelection
         ("责令(限期)?拆除", ["责令限期拆除"]),
     ];
 
-    /// <param name="Fine">Null where the words name no range, or several.</param>
-    /// <param name="If">The condition with which they begin.</param>
-    /// <param name="When">That condition in their words.</param>
-    /// <param name="Who">The responsible persons whom they name.</param>
+    /// <param name="Fine">Null if the selection contains no range, or several.</param>
+    /// <param name="If">The condition with which the selection begins.</param>
+    /// <param name="When">That condition as worded in the selection.</param>
+    /// <param name="Who">The responsible persons that the selection names.</param>
     internal sealed record Answer(StatutoryFine? Fine, Aggravation? If, string? When, string? Who, IReadOnlyList<FurtherPenalty> Further);
 
     [GeneratedRegex("(?<when>(?:(?<serious>情节(?:特别)?严重)|(?<defied>拒不|逾期[不未])|(?<harm>造成))[^，；。]*?)的，")]

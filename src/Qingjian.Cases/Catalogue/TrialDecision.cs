@@ -9,16 +9,17 @@ using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Catalogue;
 
-/// <summary>试出决定书: the decision of an invented case under one tier, also of a draft, with the least fine and all that the tier orders outright.</summary>
+/// <summary>试出决定书: the decision of an invented case under one tier, even of a draft, with the minimum fine and every penalty that the tier orders
+/// unconditionally.</summary>
 internal static class TrialDecision
 {
-    // In yuan, where the fine counts from an amount.
+    // The invented base in yuan, for a fine that is calculated from an amount.
     private const decimal InventedBase = 1_000_000;
 
-    /// <param name="code">Of the cause.</param>
+    /// <param name="code">The cause's code.</param>
     /// <param name="number">Its version, as <see cref="ReadCause.Handle"/> takes it.</param>
-    /// <param name="basis">Place of the basis in the cause, from nought.</param>
-    /// <param name="tier">Place of the tier in the basis.</param>
+    /// <param name="basis">The zero-based index of the basis in the cause.</param>
+    /// <param name="tier">The index of the tier in the basis.</param>
     public static async Task<Outcome<ReadPaper.PaperSheet>> Handle(
         string code,
         int? number,

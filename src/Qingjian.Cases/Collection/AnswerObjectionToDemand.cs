@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Collection;
 
-/// <summary>复核催告后的陈述申辩 (强制法 art 36). It changes no amount: what is accepted is put right by a payment or a head's correction.</summary>
+/// <summary>复核催告后的陈述申辩 (强制法 art 36). It changes no amount: an accepted objection is resolved by recording a payment or by a head's correction.</summary>
 internal sealed class AnswerObjectionToDemand(CaseServices services) : CaseAction<AnswerObjectionToDemand.Request>(services)
 {
     internal sealed record Request(

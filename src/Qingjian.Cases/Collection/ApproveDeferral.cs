@@ -10,13 +10,13 @@ namespace Qingjian.Cases.Collection;
 [Issues("DOC38")]
 internal sealed class ApproveDeferral(CaseServices services, Debts debts, CourtWindow window) : CaseAction<ApproveDeferral.Request>(services)
 {
-    /// <summary>Most instalments of one plan; the house's own limit.</summary>
+    /// <summary>Maximum number of instalments in one plan; a limit set by this program.</summary>
     public const int Max = 60;
 
     /// <param name="Version">Version of the case shown.</param>
-    /// <param name="Instalments">Earliest first; together the fine that is not paid yet.</param>
+    /// <param name="Instalments">Earliest first. They must add up to the unpaid fine.</param>
     /// <param name="Reason">Why the hardship is accepted.</param>
-    /// <param name="Items">The ticks.</param>
+    /// <param name="Items">The checklist items that were ticked.</param>
     internal sealed record Request(long Version, IReadOnlyList<Step> Instalments, string Reason, IReadOnlyList<ReviewItem>? Items = null) : ITicked, IHasReason;
 
     /// <param name="On">Last Beijing day.</param>

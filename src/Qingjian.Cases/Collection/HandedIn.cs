@@ -2,10 +2,10 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Collection;
 
-/// <summary>Files that come with an act after the decision: proof of hardship, a ruling, a judgment.</summary>
+/// <summary>Files that come with an action after the decision: proof of hardship, a ruling, a judgment.</summary>
 internal static class HandedIn
 {
-    /// <summary>Enters their digests in the evidence log with the act.</summary>
+    /// <summary>Enters the files' digests in the evidence log with the action.</summary>
     public static async Task Attach(this CaseWork work, FileStore files, IReadOnlyList<string> ids)
     {
         foreach (var file in await files.Find(ids, work.Cancellation))

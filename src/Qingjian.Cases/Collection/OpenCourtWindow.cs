@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 
 namespace Qingjian.Cases.Collection;
 
-/// <summary>Gives a case that was served without it the clock of the time to ask the court.</summary>
+/// <summary>Starts the clock for applying to the court, for a case that was served without that clock.</summary>
 internal sealed class OpenCourtWindow(CaseServices services, Debts debts) : CaseAction<EmptyRequest>(services)
 {
     protected override async Task<Refusal?> Execute(CaseWork work, EmptyRequest request)

@@ -5,17 +5,17 @@ using Qingjian.Cases.Ordinary.ClosingStage;
 
 namespace Qingjian.Cases.Collection;
 
-/// <summary>The money of one case, the same for the office and for the party.</summary>
+/// <summary>The fine account of one case, which is the same for the office and for the party.</summary>
 internal static class ReadAccount
 {
-    /// <param name="On">The Beijing day at whose end it stands so.</param>
+    /// <param name="On">The Beijing day at whose end the figures apply.</param>
     /// <param name="Balance">All decisions of the case together.</param>
-    /// <param name="Debt">What the decision that stands still asks; null where it asks no money.</param>
+    /// <param name="Debt">What is still owed under the decision in force; null if it demands no money.</param>
     /// <param name="Parts">Its fine, whole or in instalments.</param>
-    /// <param name="Payments">Under it and under earlier ones.</param>
+    /// <param name="Payments">The payments under that decision and under earlier ones.</param>
     /// <param name="Refunds">What was given back.</param>
     /// <param name="Deferral">The last application to pay later.</param>
-    /// <param name="Contests">Reviews and suits, whose days bear no late fee.</param>
+    /// <param name="Contests">Reviews and suits, during which no late fee accrues.</param>
     /// <param name="MayDefer">The caller may apply to pay later now.</param>
     internal sealed record View(
         DateOnly On,
@@ -29,7 +29,7 @@ internal static class ReadAccount
         bool MayDefer
     )
     {
-        /// <summary>What the party said to the demand, with the answers.</summary>
+        /// <summary>The party's objections to the demand, with the answers.</summary>
         public required IReadOnlyList<Objection> Objections { get; init; }
 
         /// <summary>The caller may state the party's case against the demand now.</summary>
@@ -58,7 +58,7 @@ internal static class ReadAccount
         return await Of(caseFile, day, open.Contains("applyForDeferral"), debts, ct) with { MayObject = open.Contains("objectToDemand") };
     }
 
-    /// <summary>How it stands at the end of a Beijing day.</summary>
+    /// <summary>Builds the account as at the end of a Beijing day.</summary>
     public static async Task<View> Of(Case caseFile, DateOnly day, bool mayDefer, Debts debts, CancellationToken ct)
     {
         var book = await debts.Book(caseFile, ct);

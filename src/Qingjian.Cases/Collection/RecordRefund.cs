@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 
 namespace Qingjian.Cases.Collection;
 
-/// <summary>登记退款: all that was paid and is owed no more has gone back to the party.</summary>
+/// <summary>登记退款: records that everything paid but no longer owed has been refunded to the party.</summary>
 internal sealed class RecordRefund(CaseServices services, Debts debts) : CaseAction<RecordRefund.Request>(services)
 {
     internal sealed record Request(

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 
 namespace Qingjian.Cases.Collection;
 
-/// <summary>登记不予受理 (强制法 art 56): the time to apply runs again as it did, so that a mended application can follow.</summary>
+/// <summary>登记不予受理 (强制法 art 56): the original period for applying resumes, so that a corrected application can follow.</summary>
 internal sealed class RecordRejection(CaseServices services, Debts debts) : CaseAction<RecordRejection.Request>(services)
 {
     internal sealed record Request(

@@ -5,7 +5,7 @@ using Qingjian.Cases.Ordinary.Officers;
 
 namespace Qingjian.Cases.Collection;
 
-/// <summary>不同意延期（分期）缴纳 (DOC38): the time of the decision stands.</summary>
+/// <summary>不同意延期（分期）缴纳 (DOC38): the decision's payment deadline remains in force.</summary>
 [Issues("DOC38")]
 internal sealed class RefuseDeferral(CaseServices services, Debts debts) : CaseAction<Ticked>(services)
 {

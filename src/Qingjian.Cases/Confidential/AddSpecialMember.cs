@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Confidential;
 
-/// <summary>增加成员: also whoever has to review or approve while the case is sealed.</summary>
+/// <summary>增加成员: adds a member, including anyone who has to review or approve while the case is sealed.</summary>
 internal sealed class AddSpecialMember(CaseServices services, IOfficers officers) : SubProcedureAction<SpecialCase, AddSpecialMember.Request>(services)
 {
     internal sealed record Request(long Version, [FormField("人员")] string PersonId, [FormField("分工", MaxLength = 60)] string Part) : IRequest;

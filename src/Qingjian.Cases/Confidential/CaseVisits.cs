@@ -10,9 +10,9 @@ using Qingjian.Matters.Samples;
 
 namespace Qingjian.Cases.Confidential;
 
-/// <summary>What lies outside the file of a case and tells of it: its clue, and its visits with all that they brought back.</summary>
-/// <param name="Rows">Clues, tasks, records and what hangs on them.</param>
-/// <param name="Out">Officers who are sent on one of the visits and not back.</param>
+/// <summary>The records outside a case file that reveal something about the case: its clue, and its visits with everything they collected.</summary>
+/// <param name="Rows">Clues, tasks, records and their dependent rows.</param>
+/// <param name="Out">Officers who have been sent on one of the visits and have not returned.</param>
 internal sealed record CaseVisits(IReadOnlyList<object> Rows, IReadOnlyList<CrewMember> Out)
 {
     private static readonly TaskState[] Sent = [TaskState.Dispatched, TaskState.Accepted, TaskState.OnSite, TaskState.Rework];
@@ -43,7 +43,7 @@ internal sealed record CaseVisits(IReadOnlyList<object> Rows, IReadOnlyList<Crew
         return new(rows, [.. tasks.Where(task => Sent.Contains(task.State)).SelectMany(task => task.Crew)]);
     }
 
-    // A visit on which another penalty rests too is left out: whoever reviews that one has to read its record.
+    // A visit on which another penalty is also based is left out, because that penalty's reviewer has to read its record.
     private static async Task<List<string>> Tasks(CaseWork work, List<Case> family)
     {
         var (caseFile, ct) = (work.Case, work.Cancellation);

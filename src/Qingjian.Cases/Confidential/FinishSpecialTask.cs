@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Confidential;
 
-/// <summary>登记任务结果: by whom it was given to, or by a head.</summary>
+/// <summary>登记任务结果: the task's assignee, or a head, records its result.</summary>
 internal sealed class FinishSpecialTask(CaseServices services) : SubProcedureAction<SpecialCase, FinishSpecialTask.Request>(services)
 {
     internal sealed record Request(long Version, [FormField("任务序号")] int Number, [FormField("结果", MaxLength = 2000)] string Result) : IRequest;

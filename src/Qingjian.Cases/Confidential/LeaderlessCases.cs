@@ -3,15 +3,15 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Cases.Confidential;
 
-/// <summary>The sealed cases in whose team no head without a stake can work today. They are worked out at each look, so it does not matter how or when a
-/// team lost him. The other heads of the area are told that there is one, and nothing of its party or its matter.</summary>
+/// <summary>The sealed cases whose team has no head who can work today and has no stake. They are calculated on every read, so it does not matter how or when a
+/// team lost its head. The other heads of the area learn that such a case exists, but nothing about its party or subject.</summary>
 internal sealed class LeaderlessCases(MattersDb db, IPostHolders holders) : IInboxSource
 {
     private const string Kind = "专案";
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    /// <summary>Those that the caller may take over, the oldest first.</summary>
+    /// <summary>Lists the leaderless cases that the caller may take over, oldest first.</summary>
     public async Task<List<SpecialCase>> ForCaller(CancellationToken ct)
     {
         var (area, found) = (db.Caller.Division, new List<SpecialCase>());

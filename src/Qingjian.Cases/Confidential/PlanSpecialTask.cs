@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Confidential;
 
-/// <summary>安排任务: a member gives a member something to do by a day.</summary>
+/// <summary>安排任务: a member assigns a task with a deadline to a member of the team.</summary>
 internal sealed class PlanSpecialTask(CaseServices services) : SubProcedureAction<SpecialCase, PlanSpecialTask.Request>(services)
 {
     internal sealed record Request(

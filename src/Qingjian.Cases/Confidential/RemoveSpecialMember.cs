@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Confidential;
 
-/// <summary>调出成员. Nobody takes himself out, so that a head is always left who can lift the seal.</summary>
+/// <summary>调出成员. Members cannot remove themselves, so that a head who can lift the seal always remains.</summary>
 internal sealed class RemoveSpecialMember(CaseServices services) : SubProcedureAction<SpecialCase, RemoveSpecialMember.Request>(services)
 {
     internal sealed record Request(long Version, [FormField("人员")] string PersonId, [FormField("理由")] string Reason) : IRequest, IHasReason;

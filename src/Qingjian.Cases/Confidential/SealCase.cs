@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Confidential;
 
-/// <summary>设为保密. The head who seals it, and whoever handles the case now, stay able to see it.</summary>
+/// <summary>设为保密. The head who seals the case, and its current investigators, can still see it.</summary>
 internal sealed class SealCase(CaseServices services) : SubProcedureAction<SpecialCase, ReasonRequest>(services)
 {
     protected override Task<bool> IsOffered(SpecialCase procedure, CaseWork work) => Task.FromResult(!procedure.IsSealed);

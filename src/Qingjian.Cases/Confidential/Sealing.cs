@@ -6,22 +6,23 @@ using Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 namespace Qingjian.Cases.Confidential;
 
-/// <summary>Lays the seals of a case, which the query filter of every room heeds.</summary>
+/// <summary>Puts a case under seal; the query filter of every module respects the seals.</summary>
 internal static class Sealing
 {
-    /// <summary>Where a case can be sealed: what is decided has been told to other desks already.</summary>
+    /// <summary>The states in which a case can be sealed: a decided case has already been passed on to other workflows.</summary>
     public static readonly CaseState[] Open = [.. CaseStateMachine.Undecided, CaseState.Suspended];
 
-    /// <summary>Why a case takes no seal of its own, or null: it would hide the shared evidence from those who handle the other cases.</summary>
+    /// <summary>Refuses to seal a linked case separately, because that would hide the shared evidence from those who handle the other cases.</summary>
     public static Refusal? Forbids(Case caseFile) =>
         caseFile.FirmCaseId is null ? null : Refusal.Of("seal-linked", "本案与原案共用证据，不能单独保密。请在原案中设为保密，尚未决定的关联案件随之保密。");
 
-    /// <summary>Brings the seals to the team; officers who are out on a visit join it. What comes to the case later is sealed by its own commit.</summary>
+    /// <summary>Updates the seals to match the team, adding any officers who are out on a visit. Anything added to the case later is sealed by its own
+    /// commit.</summary>
     public static async Task Reseal(this CaseWork work, SpecialCase special)
     {
         var caseFile = work.Case;
         var laid = await work.Db.CaseSeals.Where(seal => seal.CaseId == caseFile.Id).ToListAsync(work.Cancellation);
-        // Whoever adds to the case at the same moment is told to look again, so that nothing slips past the seal.
+        // Whoever adds to the case at the same moment is told to reload, so that no addition escapes the seal.
         work.Db.Entry(caseFile).Property(each => each.ActedAt).IsModified = true;
         if (await work.Db.HasOfficialSeal(caseFile.Agency.Name, caseFile.Division, work.Cancellation))
             work.Audit.Publish(new StampingChanged(caseFile.Id));
@@ -30,7 +31,7 @@ internal static class Sealing
             work.Db.RemoveRange(laid);
             return;
         }
-        // The cases against its responsible persons tell the same facts.
+        // The cases against the party's responsible persons reveal the same facts.
         var linked = await work.Db.Set<Case>().AsNoTracking().Where(each => each.FirmCaseId == caseFile.Id).ToListAsync(work.Cancellation);
         List<Case> family = [caseFile, .. linked.Where(each => each.State == CaseState.Filing || Open.Contains(each.State))];
         var cases = family.ConvertAll(each => each.Id);

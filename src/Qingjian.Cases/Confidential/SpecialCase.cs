@@ -11,7 +11,7 @@ internal enum SpecialState
     Ended,
 }
 
-/// <param name="Part">What he does in the team, e.g. 组长.</param>
+/// <param name="Part">The member's role in the team, e.g. 组长.</param>
 internal sealed record SpecialMember(string PersonId, string Name, string Part);
 
 /// <summary>A line of the plan.</summary>
@@ -20,13 +20,13 @@ internal sealed record SpecialMember(string PersonId, string Name, string Part);
 /// <param name="DueOn">Last Beijing day.</param>
 internal sealed record SpecialTask(int Number, string What, string PersonId, string Name, DateOnly From, DateOnly DueOn)
 {
-    /// <summary>What came of it; null while it is open.</summary>
+    /// <summary>The task's result; null while it is open.</summary>
     public string? Result { get; init; }
 
     public DateOnly? DoneOn { get; init; }
 }
 
-/// <summary>专案查办: a team with a plan for one case, which it may keep to itself.</summary>
+/// <summary>专案查办: a team with a plan for one case, which may be kept confidential to the team.</summary>
 internal sealed class SpecialCase : SubProcedure, IStateful<SpecialState>
 {
     public SpecialState State { get; set; }
@@ -38,7 +38,7 @@ internal sealed class SpecialCase : SubProcedure, IStateful<SpecialState>
     [FormField("目标和方案", MaxLength = 4000)]
     public required string Aim { get; init; }
 
-    /// <summary>No official but the members finds the case.</summary>
+    /// <summary>Whether the case is hidden from all officials except the members.</summary>
     public bool IsSealed { get; set; }
 
     /// <summary>The head who formed the team comes first.</summary>

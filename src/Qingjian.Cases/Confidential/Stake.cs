@@ -4,10 +4,10 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Cases.Confidential;
 
-/// <summary>Whoever has a stake in a case does not decide who sees it, whatever further post he holds.</summary>
+/// <summary>A person with a stake in a case may not decide who sees it, whatever other posts they hold.</summary>
 internal static class Stake
 {
-    /// <summary>What of a case tells who has a stake in it.</summary>
+    /// <summary>The parts of a case that determine who has a stake in it.</summary>
     internal sealed record Ties(string? EnterpriseId, IReadOnlyList<CaseRole> Roles, RecusalRequest? Recusal);
 
     /// <summary>Ids of those who investigate it or did, were withdrawn from it, or have declared an interest in its party.</summary>
@@ -20,7 +20,7 @@ internal static class Stake
             .. (await db.Recused(file.EnterpriseId, ct)).Keys,
         ];
 
-    /// <summary>Why the caller may not lay or lift the seal, or change the team behind it; null when he may.</summary>
+    /// <summary>Checks that the caller may set or lift the seal, or change the team of a sealed case.</summary>
     public static async Task<Refusal?> NoStake(this CaseWork work) =>
         work.Caller.IsAmong(await Holders(new(work.Case.EnterpriseId, work.Case.Roles, work.Case.Recusal), work.Db, work.Cancellation))
             ? Refusal.OfCaller("own-case", "您是本案的调查人员，或者与本案有应当回避的情形，不能决定本案是否保密、由谁查看。请由其他局领导办理。")

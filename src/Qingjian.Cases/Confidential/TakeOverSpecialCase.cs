@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Confidential;
 
-/// <summary>接任负责人: the one way into a sealed case from outside its team. It is open only while the team has no head, and leaves a step with its
+/// <summary>接任负责人: the only way into a sealed case from outside its team. It is available only while the team has no head, and records a step with its
 /// reason.</summary>
 internal static class TakeOverSpecialCase
 {
@@ -43,13 +43,13 @@ internal static class TakeOverSpecialCase
             return Refusal.NotFound;
         if (FormFields.Validate(request) is { } fault)
             return fault;
-        // With the version that was found without a head: of two heads at once, one comes in.
+        // The team is attached with the version that had no head, so only one of two concurrent heads succeeds.
         db.Attach(team);
         team.Members = [.. team.Members.UnionBy([new(db.Caller.PersonId, db.Caller.Name, "负责人")], member => member.PersonId)];
         var readers = NameList.Of(team.Members.Select(member => member.PersonId));
         foreach (var seal in await db.CaseSeals.Where(seal => seal.CaseId == team.CaseId).ToListAsync(ct))
             seal.Readers = readers;
-        // Whoever adds to the case at the same moment is told to look again, as when the seal is laid.
+        // Anyone who adds to the case at the same moment is told to reload, as when the seal is set.
         var caseFile = await db.Set<Case>().IgnoreQueryFilters().SingleAsync(each => each.Id == team.CaseId, ct);
         db.Entry(caseFile).Property(each => each.ActedAt).IsModified = true;
         await workflow.Commit(team, workflow.BeginChange(team, "take-over", $"专案组没有在任的负责人，{db.Caller.Name}接任", ct).WithReason(request.Reason));

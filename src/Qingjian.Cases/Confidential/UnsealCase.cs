@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Confidential;
 
-/// <summary>解除保密: everybody of the area finds the case again, with all that happened meanwhile.</summary>
+/// <summary>解除保密: everybody in the area can see the case again, including everything that happened meanwhile.</summary>
 internal sealed class UnsealCase(CaseServices services) : SubProcedureAction<SpecialCase, ReasonRequest>(services)
 {
     protected override Task<bool> IsOffered(SpecialCase procedure, CaseWork work) => Task.FromResult(procedure.IsSealed);

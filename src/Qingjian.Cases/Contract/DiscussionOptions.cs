@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Contract;
 
-/// <summary>From which penalty a bureau has its heads discuss a case.</summary>
+/// <summary>The penalty threshold from which a bureau's heads discuss a case collectively.</summary>
 public enum DiscussionFrom
 {
     /// <summary>Only where the law demands it.</summary>
@@ -11,7 +11,7 @@ public enum DiscussionFrom
     [Label("达到听证标准的都讨论")]
     Hearing,
 
-    /// <summary>From amounts of its own.</summary>
+    /// <summary>From amounts that the bureau sets itself.</summary>
     [Label("按本局自定的数额")]
     Amounts,
 }
@@ -22,9 +22,9 @@ public sealed class DiscussionOptions
     /// <summary>The rule that the bureau follows.</summary>
     public DiscussionFrom From { get; set; }
 
-    /// <summary>Yuan for a citizen, with <see cref="DiscussionFrom.Amounts"/>.</summary>
+    /// <summary>The threshold in yuan for a citizen, used with <see cref="DiscussionFrom.Amounts"/>.</summary>
     public decimal? Person { get; set; }
 
-    /// <summary>The same for a legal person or another organisation.</summary>
+    /// <summary>The threshold in yuan for a legal person or another organisation.</summary>
     public decimal? Organisation { get; set; }
 }

@@ -5,13 +5,14 @@ using Qingjian.Cases.SpotPenalties;
 
 namespace Qingjian.Cases.Corrections;
 
-/// <summary>Slips in the services and payments of a case, or of a penalty on the spot. Late fee, ledger and the state of execution follow.</summary>
+/// <summary>Corrects entry mistakes in the service of papers and the payments of a case or an on-the-spot penalty. The late fee, the ledger and the execution
+/// state are updated to match.</summary>
 internal sealed class CorrectCase(CaseServices services, Debts debts)
 {
     public async Task<IEnumerable<CorrectedPart>> Parts(Case caseFile, CancellationToken ct) =>
         [.. await CorrectService.Parts(services.Db, caseFile, ct), .. CorrectPayment.Parts(caseFile)];
 
-    // Cash that was taken on the spot is printed on the decision.
+    // Cash taken on the spot is printed on the decision, so such a penalty has no parts to correct.
     public async Task<IEnumerable<CorrectedPart>> Parts(SpotPenalty spot, CancellationToken ct) =>
         spot.Cash is null && await services.StandIns.Find(spot.Id, ct) is { } caseFile ? await Parts(caseFile, ct) : [];
 
@@ -43,7 +44,7 @@ internal sealed class CorrectCase(CaseServices services, Debts debts)
         return why;
     }
 
-    // The state is moved by whoever knows the life; he is told whether money is owed that no court has taken over.
+    // The state is changed by the callback, which knows the state machine; its argument says whether money is owed that no court has taken over.
     private async Task<Refusal?> Correct<T>(CorrectionContext<T> correction, Case caseFile, Func<bool, Task<Refusal?>> move)
         where T : class, IStateful
     {
@@ -59,7 +60,7 @@ internal sealed class CorrectCase(CaseServices services, Debts debts)
             var after = (await debts.Book(caseFile, ct)).On(work.Today);
             if (await move(after.Outstanding > Money.Zero && caseFile.Execution?.CourtAcceptedOn is null) is { } unmoved)
                 return unmoved;
-            // What was ended as paid is ended anew, if it still is paid.
+            // Clocks that were ended as paid are reopened, and are ended again if the amount is still paid.
             var plan = (caseFile.Execution?.Deferral?.Plan ?? []).Select(each => each.ClockId).Append(Debts.PayClock(caseFile, clocks)?.Id).ToList();
             foreach (var clock in clocks.Where(each => plan.Contains(each.Id) && each.Result?.StartsWith("已缴清", StringComparison.Ordinal) == true))
                 (clock.DoneOn, clock.Result) = (null, null);

@@ -4,12 +4,12 @@ using Qingjian.Cases.Ordinary.ClosingStage;
 
 namespace Qingjian.Cases.Corrections;
 
-/// <summary>The payments under the decision that stands: one is corrected, or withdrawn as entered twice or on the wrong case.</summary>
+/// <summary>Corrects a payment under the decision in force, or withdraws one that was entered twice or on the wrong case.</summary>
 internal static class CorrectPayment
 {
     public static IEnumerable<CorrectedPart> Parts(Case caseFile)
     {
-        // What a changed decision took over is no payment of its own.
+        // An amount that a changed decision carried over is not a separate payment.
         foreach (var (at, payment) in (caseFile.Execution?.Payments ?? []).Index().Where(each => each.Item.Channel != "抵缴"))
         {
             var (key, of) = (Key(caseFile, at), $"缴款（{BeijingTime.InChinese(payment.On)}，{payment.Sum()} 元，票据{payment.ReceiptNo}）");
@@ -43,7 +43,7 @@ internal static class CorrectPayment
                 correction.NoteConsequence($"票据{was.ReceiptNo}", "不再计入本案，也不产生退款；属于别的案件的，请在那个案件登记");
                 continue;
             }
-            // A late fee that was really paid stays, though the right day bears less: the rest is then to be given back.
+            // A late fee that was really paid is kept even if the corrected day incurs less. The excess then has to be refunded.
             var asked = now.LateFee == was.LateFee && now.Sum() > now.LateFee ? now with { LateFee = Money.Zero } : now;
             if (PaymentGuard.Fault(account with { Payments = [.. account.Payments.Where(each => !ReferenceEquals(each, now))] }, asked, work.Today) is { } why)
                 return why;
@@ -53,7 +53,7 @@ internal static class CorrectPayment
         return null;
     }
 
-    // Payments are only added behind the others, until another decision takes their place.
+    // The index is a stable key, because payments are only appended until another decision replaces them.
     private static string Key(Case caseFile, int at) => $"payment.{caseFile.Decision?.PaperId}.{at}.";
 
     private static Payment? Entered<T>(CorrectionContext<T> correction, string key, Payment was)

@@ -5,8 +5,8 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Corrections;
 
-/// <summary>Receipts and answers that the agency entered from the other authority's paper. What that authority wrote itself is not the agency's to
-/// change.</summary>
+/// <summary>Corrects receipts and answers that the agency entered from the other authority's paper. The agency may not change what that authority entered
+/// itself.</summary>
 internal sealed class CorrectReplies(MattersDb db, Rulebook book)
 {
     private static readonly string[] Decisions = ["决定立案", "不予立案", "撤销案件", "决定拘留", "退回"];
@@ -35,7 +35,7 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
         var own = clocks.FindAll(clock => clock.OwnerId == procedure.Id);
         var replies = before.Select((reply, at) => Entered(correction, $"reply.{at}.", reply)).ToList();
         var delivered = (procedure as Transfer)?.DeliveredAt;
-        // Which clock hangs on which answer is read before any of them moves.
+        // All moves are collected first, because moving a clock would hide which answer it depends on.
         var moves = new List<Func<Refusal?>>();
         foreach (var (at, (was, now)) in before.Zip(replies).Index().Where(each => Days(each.Item.First) != Days(each.Item.Second)))
         {
@@ -93,7 +93,7 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
             yield return () => days.Start(clock, now.On);
         else if ((fromTold || (first && clock.Key == TransferDemand.Term)) && clock.StartOn == was.ToldOn)
             yield return () => days.Start(clock, now.ToldOn);
-        // A receipt names no hour: it counts from the first instant it can have been given.
+        // A receipt has no time of day, so it counts from the earliest instant at which it can have been given.
         else if (first && clock.Key == "crime_supplement" && was.On != now.On)
             yield return () => days.Start(clock, sent is { } at && at > BeijingTime.StartOf(now.On) ? at : BeijingTime.StartOf(now.On));
         else if (was.Word == "延长审查期限" && clock.Key == "crime_filing" && clock.Extensions.Exists(each => each.On == was.On))
@@ -116,6 +116,6 @@ internal sealed class CorrectReplies(MattersDb db, Rulebook book)
             };
     }
 
-    // The time in which the police tell the agency of a decision.
+    // Whether the clock is the period in which the police must notify the agency of a decision.
     private static bool IsNotice(DeadlineInstance clock) => clock.Key is "crime_notify" or "detention_copy";
 }

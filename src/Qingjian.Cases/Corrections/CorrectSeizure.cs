@@ -5,7 +5,7 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Corrections;
 
-/// <summary>The days and numbers that were entered on a seizure. Its term follows the day on which it was carried out.</summary>
+/// <summary>Corrects the dates and numbers that were entered on a seizure. Its term is recalculated from the day on which it was carried out.</summary>
 internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law)
 {
     public async Task<IEnumerable<CorrectedPart>> Parts(Seizure procedure, CancellationToken ct)
@@ -21,7 +21,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
         foreach (var part in procedure.Releases)
             if (part.ReturnedOn is { } returned)
                 parts.Add(new($"returned.{part.PaperId}", $"部分解除{part.Number}", "领回日期", returned));
-        // A release of a part has divided the list.
+        // After a partial release the list has been split, so its items cannot be corrected.
         foreach (var (line, thing) in procedure.Things.Index().Where(_ => procedure.Releases.Count == 0))
         {
             parts.Add(new($"thing.{line}.quantity", $"清单第{line + 1}项{thing.Name}", "数量", thing.Quantity));
@@ -74,7 +74,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
         return null;
     }
 
-    /// <summary>The seizure takes its last day from its recounted term.</summary>
+    /// <summary>Sets the seizure's last day from its recalculated term.</summary>
     public static Task<Refusal?> Term(CorrectionContext<Seizure> correction, DeadlineInstance term, MeasureLaw law)
     {
         var (procedure, today) = (correction.Entity, correction.Work.Today);
@@ -96,7 +96,7 @@ internal sealed class CorrectSeizure(MattersDb db, Rulebook book, MeasureLaw law
     {
         var (procedure, day, term) = (correction.Entity, BeijingTime.DayOf(at), clocks.First(clock => clock.Key == Seizure.Term));
         var found = await db.Set<Case>().Where(caseFile => caseFile.Id == procedure.CaseId).Select(caseFile => caseFile.FoundOn).SingleAsync(correction.Work.Cancellation);
-        // Its clock was opened when the seizure was entered.
+        // The term's clock was opened when the seizure was entered, so the start cannot be later than that.
         if (day < found || at > term.OpenedAt || procedure.Tests.Exists(test => test.From < day))
             return Refusal.Of("measure-time", "实施时间应在发现违法行为之后，不晚于登记实施的时间和检测开始的那天。");
         (procedure.InEffectAt, procedure.HaltedOn) = (at, procedure.HaltedOn is null ? null : day);

@@ -12,13 +12,13 @@ using Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 namespace Qingjian.Cases.Corrections;
 
-/// <summary>What was recorded of a service. Every time that runs from it is counted anew, and a new 送达回证 corrects the first.</summary>
+/// <summary>Corrects the record of a service. Every period that runs from it is recalculated, and a new 送达回证 corrects the first.</summary>
 [Issues("DOC36")]
 internal sealed class CorrectService(CaseServices services, Debts debts, Rulebook book, MeasureLaw law)
 {
     private const string OnPaperOnly = "请在案件里用“补正文书”补正送达回证，写明实际的日期。";
 
-    // The clocks that the service of a paper starts; its making starts others.
+    // The clocks that start when a paper is served. Other clocks start when it is made.
     private static readonly string[] Started =
     [
         .. "statement hearing_request pay_fine review_apply litigation daily_reinspection demand".Split(' '),
@@ -232,7 +232,7 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
         return null;
     }
 
-    // Days of testing leave the term only where the party had them in writing before it was over.
+    // Days of testing are excluded from the term only if the party was notified of them in writing before the term ended.
     private async Task<Refusal?> Tested(CorrectionContext<Seizure> correction, TestDays test, DeadlineInstance term, DateOnly served, Redating days)
     {
         var (seizure, kept) = (correction.Entity, term.Pauses);
@@ -255,7 +255,7 @@ internal sealed class CorrectService(CaseServices services, Debts debts, Ruleboo
     {
         var (caseFile, service) = (work.Case, paper.Service!);
         await work.Issue("DOC36", _ => [.. ServiceProof.Blocks(caseFile, paper, service), ServiceProof.Correction(service, reason)], service.ProofPaperId);
-        // The page in plain words tells the party its last days.
+        // The plain-language page tells the party its deadlines, so it is rewritten too.
         if (await work.Db.Set<PlainPage>().SingleOrDefaultAsync(each => each.Id == paper.Id, work.Cancellation) is { } page)
             if (PlainWords.Of(caseFile, paper, clocks.FindAll(clock => clock.PaperId == paper.Id && Started.Contains(clock.Key))) is { } words)
                 work.Db.Entry(page).Property(each => each.Content).CurrentValue = words.ToJson();

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Officers;
 
 namespace Qingjian.Cases.Discretion;
 
-/// <summary>批准偏离: a head lets the confirmed fine stand although the table gives another. Several are answered in their order.</summary>
+/// <summary>批准偏离: a head approves the confirmed fine although the table gives a different one. Several deviations are answered in order.</summary>
 internal sealed class ApproveDeviation(CaseServices services) : CaseAction<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules => [.. Answerable];

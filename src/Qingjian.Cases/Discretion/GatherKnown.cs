@@ -10,7 +10,8 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Cases.Discretion;
 
-/// <summary>Reads the circumstances of a case where they already lie: clue, readings, record, registry, earlier decisions, complaints.</summary>
+/// <summary>Reads the circumstances of a case from where they are already stored: the clue, readings, record, registry, earlier decisions and
+/// complaints.</summary>
 internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entries, IStations stations, IReadings readings, IFlowBases bases)
 {
     private const string SewagePlant = "4620";
@@ -22,7 +23,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
 
     public async Task<IReadOnlyList<Known>> Of(Case caseFile, Violation one, bool fromAct, CancellationToken ct)
     {
-        // What the clue measured tells of the violation that the case was filed for.
+        // The clue's measurements concern only the violation for which the case was filed.
         var first = one.Number == 1;
         var clue = first ? await db.Clues.AsNoTracking().SingleOrDefaultAsync(each => each.Id == caseFile.ClueId, ct) : null;
         var evidence = (await db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == caseFile.Id && each.Excluded == null).ToListAsync(ct)).ToLookup(
@@ -77,7 +78,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
         return new(plant ? KnownFact.PlantFlow : KnownFact.WaterFlow, most.Volume, plant ? $"{said}，按生活污水厂计" : said, evidence, source);
     }
 
-    // A violation that was pardoned by an item of a list was one all the same; one that was not proven was none.
+    // A violation that was pardoned under a list item still counts; one that was not proven does not.
     private async Task<Known?> Repeats(Case caseFile, Violation one, DateOnly anchor, CancellationToken ct)
     {
         var (since, code) = (anchor.AddYears(-RepeatYears), caseFile.Party.CreditCode);
@@ -128,7 +129,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
         var unnamed = named.Count == earlier.Count ? "" : $"（其中{earlier.Count - named.Count}次不在此列明，请向局领导核实）";
         var cited = named.Count == 0 ? "" : $"（{string.Join('、', named.Select(each => each.Name))}{(unnamed.Length > 0 ? "等" : "")}）";
         var said = earlier.Count == 0 ? "本系统和导入的历史决定中未查到其他违法记录" : $"另有{earlier.Count}次违法记录，连同本次共{earlier.Count + 1}次";
-        // Found together, they are no record of one another; whether the later is still a first one, a person says.
+        // Violations found together do not count as prior records of one another. A person decides whether the later one is still a first offence.
         var before = caseFile.Violations().Where(each => each.ActFrom < one.ActFrom).Select(each => each.Ordinal()).ToList();
         var beside = before.Count == 0 ? "" : $"；本案{string.Join('、', before)}违法行为发生在本项之前，未计入，请一并判断";
         return new(KnownFact.Repeats, earlier.Count + 1, $"{Window(since, anchor)}{said}{unnamed}{beside}", [], named)
@@ -143,7 +144,7 @@ internal sealed class GatherKnown(MattersDb db, ISources sources, IEntries entri
             return null;
         var since = anchor.AddYears(-ComplaintYears);
         var (from, until) = (BeijingTime.StartOf(since), BeijingTime.StartOf(anchor));
-        // The clue of this case counts under its own seal: only its team reads this.
+        // This case's own clue counts even though it is sealed, because only the case's team reads this.
         var clues = db.Clues.Where(clue => !db.CaseSeals.Any(seal => seal.ObjectId == clue.Id && seal.CaseId != caseFile.Id));
         var found = await db.OnRecord<Complaint>()
             .Where(each => each.EnterpriseId == caseFile.EnterpriseId && each.ReceivedAt >= from && each.ReceivedAt < until)

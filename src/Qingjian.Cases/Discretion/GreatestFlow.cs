@@ -1,9 +1,10 @@
 namespace Qingjian.Cases.Discretion;
 
-/// <summary>The greatest day of waste water, or hour of flue gas. Hours that are missing or marked add nothing, so it errs in favour of the party.</summary>
+/// <summary>The highest daily volume of waste water, or hourly volume of flue gas. Hours that are missing or flagged add nothing, so any error favours the
+/// party.</summary>
 /// <param name="Day">Beijing day.</param>
-/// <param name="Hours">That were added up.</param>
-/// <param name="Volume">m³; of gas dry standard.</param>
+/// <param name="Hours">The number of hours that were added up.</param>
+/// <param name="Volume">In m³; for gas, dry at standard conditions.</param>
 internal sealed record GreatestFlow(DateOnly Day, int Hours, decimal Volume)
 {
     /// <summary>HJ 212 code of the flow: L/s of water, m³/s of gas.</summary>

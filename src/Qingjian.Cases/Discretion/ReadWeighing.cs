@@ -7,22 +7,22 @@ using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Discretion;
 
-/// <summary>What helps to weigh one violation of a case: what is known, the grades and items that follow from it, and like cases.</summary>
+/// <summary>Aids for weighing one violation of a case: the known facts, the grades and items that follow from them, and similar cases.</summary>
 internal static class ReadWeighing
 {
-    /// <param name="Known">Counted back from the discovery.</param>
+    /// <param name="Known">The known facts, with look-back periods counted from the day of discovery.</param>
     /// <param name="Proposals">For every table that the case may use.</param>
-    /// <param name="Items">Of the lists of leniency, the best fitting first.</param>
+    /// <param name="Items">The items of the lists of leniency, best fitting first.</param>
     /// <param name="Grounds">Items that were shown to be met.</param>
     internal sealed record Aid(IReadOnlyList<Known> Known, IReadOnlyList<Proposal> Proposals, IReadOnlyList<ItemFit> Items, IReadOnlyList<Ground> Grounds)
     {
-        /// <summary>By how much 从轻 has to lower the computed fine; null where the table's bound holds.</summary>
+        /// <summary>By how much 从轻 has to lower the computed fine; null if the table's limit applies.</summary>
         public FineCut? Cut { get; init; }
     }
 
     internal sealed record Ground(string Id, string ItemId, string Name, LeniencyKind Kind, string Article, IReadOnlyList<ConditionShown> Conditions);
 
-    /// <summary>The grade that the file gives a factor of a table.</summary>
+    /// <summary>The grade that the case file suggests for a factor of a table.</summary>
     internal sealed record Proposal(string TableId, string FactorId, string OptionId, Known By);
 
     public static void Map(RouteGroupBuilder cases)

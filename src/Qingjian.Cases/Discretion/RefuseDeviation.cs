@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Discretion;
 
-/// <summary>不批准偏离: the fine is weighed anew. What was refused stays in the time line.</summary>
+/// <summary>不批准偏离: the fine is weighed anew. The refused deviation stays in the history.</summary>
 internal sealed class RefuseDeviation(CaseServices services) : CaseAction<ReasonRequest>(services)
 {
     protected override Rule<CaseWork>[] Rules => [.. ApproveDeviation.Answerable];

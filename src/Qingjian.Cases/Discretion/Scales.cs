@@ -6,7 +6,7 @@ using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Discretion;
 
-/// <summary>Answers the ordinary procedure: which table holds for a case, what is known of it, how its fine stands among others.</summary>
+/// <summary>Answers the ordinary procedure's questions: which table applies to a case, what is known about it, and how its fine compares with others.</summary>
 internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKnown known, LikeCases like) : IWeighing
 {
     public async Task<IReadOnlyList<DiscretionTable>> Tables(Case caseFile, Violation one, CancellationToken ct)
@@ -19,7 +19,7 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
             .Where(each => !each.IsItem && (each.Tiers == "" || (tier != "" && each.Tiers.Contains(tier))))
             .ToListAsync(ct);
         own.RemoveAll(each => each.Tiers.Length > 0 && !each.TierKeys().Contains(tier));
-        // A table for the cause was written for the fine on the firm. A responsible person gets those of his own tier and those for all causes.
+        // A table for the cause was written for the fine on the firm. A responsible person gets the tables of their own tier and those for all causes.
         var person = caseFile.Party.Post is not null;
         own.RemoveAll(each => person && each.Tiers.Length == 0 && each.Causes.Length > 0);
         IEnumerable<DiscretionTable> Shipped(DateOnly day) =>
@@ -41,7 +41,7 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
         var tables = await Tables(caseFile, one, ct);
         if (tables.FirstOrDefault(table => table.Rule.Id == id) is { } found)
             return found;
-        // An example binds nobody, so any may be tried; but none takes the place of a table that does.
+        // An example table is not binding, so any example may be tried, but none may replace a binding table.
         return tables.All(table => table.ExampleOnly) && book.Discretion(id, db.Today) is { ExampleOnly: true } example
             ? Fitted(example, one)
             : Refusal.OfField("no-table", "tableId", "没有找到适用于本案的这张裁量表，请刷新后再选。");
@@ -56,8 +56,8 @@ internal sealed class Scales(MattersDb db, Rulebook book, CaseLaw law, GatherKno
         : one.Law?.Range() is { } range ? table.Within(range)
         : table;
 
-    // The nearest bureau's table, in its version of the day; one for the tier goes before one for the cause, and that before one for all causes.
-    // A province may have several sheets for one tier, such as for an exceedance of a concentration and of a total: all of that version are offered.
+    // Finds the nearest bureau's table, in the version in force on the day. A table for the tier takes precedence over one for the cause, and that over one for
+    // all causes. A province may have several sheets for one tier, such as for exceeding a concentration and a total; all sheets of that version are offered.
     private static IEnumerable<DiscretionTable> Nearest(List<OwnTable> own, string[] causes, DateOnly day)
     {
         var holding = own.Where(each => each.HoldsOn(day) && (each.Causes.Length == 0 || each.Causes.Split('、').Intersect(causes).Any()))

@@ -10,7 +10,7 @@ using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Discretion;
 
-/// <summary>裁量: tables, lists of leniency and like cases.</summary>
+/// <summary>裁量: discretion tables, leniency lists and similar cases.</summary>
 internal static class WeighingModule
 {
     public static IServiceCollection AddWeighing(this IServiceCollection services) =>
@@ -24,7 +24,7 @@ internal static class WeighingModule
             .Corrects<OwnTable>(it => it.CorrectedBy("amend").WithdrawnBy("withdraw", "retire"))
             .AddAttachments<MattersDb>(Permission.ReadCases, (db, file) => db.Set<OwnTable>().Where(row => row.FileId == file));
 
-    /// <summary>Adds its acts to the life of a case.</summary>
+    /// <summary>Adds the actions of weighing to the state machine of a case.</summary>
     public static void Weigh(this StateMachine<Case, CaseState> stateMachine) =>
         stateMachine.UserAction<ClaimGround, ClaimGround.Request>("claim-ground", "适用清单事项", Permission.InvestigateCases, From(CaseState.Investigating))
             .UserAction<DropGround, DropGround.Request>("drop-ground", "撤回清单事项", Permission.InvestigateCases, From(CaseState.Investigating))

@@ -4,7 +4,7 @@ using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Cases.Guide;
 
-/// <summary>The bureau as its papers need it, held against the same guard that a real notice meets.</summary>
+/// <summary>The opening step for the bureau details that papers need. It applies the same check as a real notice.</summary>
 internal sealed class AgencyStep(MattersDb db, IOfficers officers) : IOpeningSource
 {
     private const string Path = "/opening/agency";

@@ -2,7 +2,7 @@ namespace Qingjian.Cases.Guide;
 
 internal static class BeginRehearsal
 {
-    /// <param name="Division">Where the invented source lies. Everybody whose post covers that place gets his turn.</param>
+    /// <param name="Division">The division of the fictitious source. Everybody whose post covers that division gets an inbox entry.</param>
     internal sealed record Request(string Division);
 
     internal sealed record Begun(string Id);

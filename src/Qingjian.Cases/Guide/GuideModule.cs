@@ -3,7 +3,7 @@ using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Cases.Guide;
 
-/// <summary>开通向导: what keeps a new installation from its first decision, and a rehearsal through every desk.</summary>
+/// <summary>开通向导: what prevents a new installation from making its first decision, and a rehearsal through every stage of a case.</summary>
 internal static class GuideModule
 {
     public static IServiceCollection AddGuide(this IServiceCollection services) =>

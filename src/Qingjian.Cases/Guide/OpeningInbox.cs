@@ -3,7 +3,8 @@ using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Cases.Guide;
 
-/// <summary>Keeps the opening guide before those who have a step in it, until a rehearsal has reached its end or the first decision is made.</summary>
+/// <summary>Shows the opening guide in the inbox of everybody responsible for one of its steps, until a rehearsal is finished or the first decision is
+/// made.</summary>
 internal sealed class OpeningInbox(MattersDb db) : IInboxSource
 {
     private static readonly Permission[] Openers = [Permission.ManagePeople, Permission.ManageSettings, Permission.KeepSources, Permission.ConfirmRules];

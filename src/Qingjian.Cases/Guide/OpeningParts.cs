@@ -2,7 +2,7 @@ using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Cases.Guide;
 
-/// <summary>What all rooms say of the opening, read once for a request.</summary>
+/// <summary>What all modules report about the initial setup, read once per request.</summary>
 internal sealed class OpeningParts(IServiceScopeFactory scopes)
 {
     private List<OpeningPart>? read;

@@ -3,8 +3,8 @@ using Qingjian.Cases.Ordinary.Officers;
 
 namespace Qingjian.Cases.Guide;
 
-/// <summary>A person takes his stage of a rehearsal. He is refused for what would refuse him in a real case: another role in it, a certificate or
-/// qualification that he lacks, or something that the opening guide says would stop a case there.</summary>
+/// <summary>A person completes their stage of a rehearsal. The refusals are those of a real case: a conflicting role, a missing certificate or qualification,
+/// or a gap that the opening guide reports as blocking this stage.</summary>
 internal sealed class PassRehearsalStage(CaseServices services, IOfficers officers, OpeningParts opening) : EntityAction<Rehearsal, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(Rehearsal entity, UnitOfWork work)

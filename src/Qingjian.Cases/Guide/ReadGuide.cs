@@ -31,7 +31,7 @@ internal enum TrialState
     [Label("同样受阻", Tone.Bad)]
     StopsToo,
 
-    /// <summary>Nothing is missing here, but the case would not come so far.</summary>
+    /// <summary>Nothing is missing at this stage, but an earlier stage would block the case.</summary>
     [Label("已具备")]
     Ready,
 
@@ -39,21 +39,21 @@ internal enum TrialState
     StopsLarge,
 }
 
-/// <summary>The opening guide. Every state follows from the data; nobody ticks anything.</summary>
+/// <summary>The opening guide. Every state is derived from the data; nothing is ticked off by hand.</summary>
 internal static class ReadGuide
 {
     private const int MaxNames = 3;
 
     /// <param name="Day">Which day of the opening it is, from 1; null where the first administrator was not made on the page, or the opening is over.</param>
-    /// <param name="At">When it was worked out.</param>
+    /// <param name="At">When the guide was calculated.</param>
     /// <param name="Rehearsed">A rehearsal has reached its end.</param>
     internal sealed record Guide(int? Day, DateTimeOffset At, bool Rehearsed, IReadOnlyList<StageView> Trial, IReadOnlyList<StepLine> Steps);
 
-    /// <param name="Who">Who would take it, in the unit of the reader's area that lacks the fewest people.</param>
+    /// <param name="Who">The people who would handle the stage, from the unit in the reader's area that lacks the fewest people.</param>
     internal sealed record StageView(TrialStage Stage, TrialState State, IReadOnlyList<string> Who);
 
-    /// <param name="Who">Some of those who may do it; empty while nobody holds such a post.</param>
-    /// <param name="Mine">The reader may do it in his present post.</param>
+    /// <param name="Who">Some of the people who may do the step; empty while nobody holds such a post.</param>
+    /// <param name="Mine">Whether the reader may do the step in their current post.</param>
     internal sealed record StepLine(
         OpeningStep Step,
         OpeningState State,
@@ -68,7 +68,7 @@ internal static class ReadGuide
         Permission Duty
     );
 
-    /// <param name="StopsLarge">Only a large case would stop because of it.</param>
+    /// <param name="StopsLarge">Whether this gap would block only a large case.</param>
     internal sealed record LackLine(
         string Title,
         string Detail,

@@ -42,8 +42,8 @@ internal enum RehearsalState
     Abandoned,
 }
 
-/// <summary>演练: an invented case that goes from inbox to inbox, so that each person has signed in and been admitted to his stage before a real one comes.
-/// It is no row of the cases: it takes no number, and no list or statistic counts it.</summary>
+/// <summary>演练: a fictitious case that passes from inbox to inbox, so that each person has signed in and passed the checks of their stage before a real case
+/// arrives. It is not stored as a case: it takes no number, and no list or statistic counts it.</summary>
 internal sealed class Rehearsal : IStateful<RehearsalState>
 {
     public required string Id { get; init; }

@@ -4,13 +4,13 @@ using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Guide;
 
-/// <summary>One stage of a rehearsal, with the duty and the role that its act has in a real case.</summary>
-/// <param name="Act">Name of its act.</param>
+/// <summary>One stage of a rehearsal, with the permission and the role that its action has in a real case.</summary>
+/// <param name="Act">Name of the stage's action.</param>
 internal sealed record RehearsalStage(RehearsalState State, TrialStage Stage, string Act, string Word, Permission Duty, CaseRoleKind? Role = null);
 
 internal static class RehearsalStateMachine
 {
-    /// <summary>In the order of a case.</summary>
+    /// <summary>The stages in the order in which a case passes them.</summary>
     public static readonly RehearsalStage[] Desks =
     [
         new(RehearsalState.Clue, TrialStage.Clue, "dispatch", "受理工单并派发", Permission.DispatchTasks),
@@ -31,6 +31,6 @@ internal static class RehearsalStateMachine
         )
         .UserAction<ReasonRequest>("abandon", "中止演练", Permission.ManagePeople, From([.. Desks.Select(stage => stage.State)]).To(RehearsalState.Abandoned));
 
-    /// <summary>Null at its end.</summary>
+    /// <summary>Returns null for a rehearsal that has ended.</summary>
     public static RehearsalStage? DeskOf(RehearsalState state) => Array.Find(Desks, stage => stage.State == state);
 }

@@ -16,7 +16,7 @@ internal sealed class RehearsalStep(MattersDb db) : IOpeningSource
             { State: RehearsalState.Finished } => $"{BeijingTime.InChinese(BeijingTime.DayOf(furthest.ActedAt))}走完全部环节",
             _ => $"正在等“{furthest.State.InChinese()}”",
         };
-        // The list, because the furthest may lie in a county that the reader cannot open.
+        // Links to the list, because the furthest rehearsal may be in a county that the reader cannot open.
         return [new(OpeningStep.Rehearsal, (int)(furthest?.State ?? 0), RehearsalStateMachine.Desks.Length, "个环节", summary, "/rehearsals", Permission.ManagePeople, [])];
     }
 }

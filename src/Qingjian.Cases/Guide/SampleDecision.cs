@@ -7,8 +7,8 @@ using Qingjian.Platform.Documents.Papers.Numbers;
 
 namespace Qingjian.Cases.Guide;
 
-/// <summary>样张: the decision of an invented case, written by the code that writes real ones, with a mark for each thing that the agency lacks. It takes no
-/// number and is not kept.</summary>
+/// <summary>样张: the decision of an invented case, written by the code that writes real ones, with a mark for each detail that the agency lacks. It takes no
+/// number and is not stored.</summary>
 internal static class SampleDecision
 {
     /// <summary>The word of the series of decisions in <c>law/documents</c>.</summary>
@@ -17,10 +17,10 @@ internal static class SampleDecision
     private const string Cause = "V003";
     private const decimal Fine = 200_000;
 
-    /// <summary>Stands where a real decision tells how the party was heard.</summary>
+    /// <summary>A placeholder for the passage in which a real decision describes how the party was heard.</summary>
     public static Block Heard => Passages.Body("（此处写明告知、陈述申辩和听证的情况。）");
 
-    /// <param name="Holes">What is missing. Each stands in the texts as its word between 【 and 】.</param>
+    /// <param name="Holes">The missing details. Each appears in the text as its name between 【 and 】.</param>
     internal sealed record Sample(string Agency, string Title, string Number, DateOnly Day, IReadOnlyList<Line> Lines, IReadOnlyList<Hole> Holes);
 
     internal sealed record Line(string Text, ParagraphKind Kind);

@@ -1,11 +1,11 @@
 namespace Qingjian.Cases.ImportedHistory;
 
-/// <summary>The fines that the words of a decision name, such as 罚款人民币陆拾万元整. Confiscated gains and the bounds of a statute are none.</summary>
+/// <summary>The fines stated in the text of a decision, such as 罚款人民币陆拾万元整. Confiscated gains and statutory limits do not count as fines.</summary>
 /// <param name="Parts">In yuan.</param>
-/// <param name="Total">What the words call their sum; null where they name none.</param>
+/// <param name="Total">The total stated in the text; null if it states none.</param>
 internal sealed partial record FinesInWords(IReadOnlyList<decimal> Parts, decimal? Total)
 {
-    /// <summary>The fine of the decision; null where they name none, or several without their sum.</summary>
+    /// <summary>The fine of the decision; null if the text states no fine, or several fines without a total.</summary>
     public decimal? Fine => Total ?? (Parts is [var only] ? only : null);
 
     public bool Any => Total is not null || Parts.Count > 0;
@@ -13,7 +13,7 @@ internal sealed partial record FinesInWords(IReadOnlyList<decimal> Parts, decima
     /// <summary>A register may hold the fine of one of several parties, or the sum of several.</summary>
     public bool Agree(decimal yuan) => Total is { } total ? total == yuan : Parts.Contains(yuan) || (Parts.Count > 1 && Parts.Sum() == yuan);
 
-    /// <summary>600000元、50000元.</summary>
+    /// <summary>Formats the fines in figures, e.g. 600000元、50000元.</summary>
     public string InFigures() => string.Join('、', (Total is { } total ? [total] : Parts).Select(InFigures));
 
     public static string InFigures(decimal yuan) => FormattableString.Invariant($"{UserInput.Trimmed(yuan)}元");
@@ -27,7 +27,7 @@ internal sealed partial record FinesInWords(IReadOnlyList<decimal> Parts, decima
             var (between, before, after) = (text[end..found.Index], text[..found.Index], text[(found.Index + found.Length)..]);
             end = found.Index + found.Length;
             var written = found.Groups["sum"].Value.Replace(" ", "", StringComparison.Ordinal).Replace('圆', '元');
-            // Figures in brackets repeat the capitals before them.
+            // Figures in brackets repeat the amount written before them in capital numerals.
             if (!Amounts.Read(written, "元").Try(out var yuan, out _) || yuan <= 0 || (yuan == last && Repeats().IsMatch(between)))
                 continue;
             last = yuan;
@@ -51,7 +51,7 @@ internal sealed partial record FinesInWords(IReadOnlyList<decimal> Parts, decima
     [GeneratedRegex(@"^(?:[\s():,。整正¥￥]|人民币|[大小]写|即)*$")]
     private static partial Regex Repeats();
 
-    // The last such word of the sentence says what an amount is for.
+    // The last of these keywords in the sentence shows what an amount is for.
     [GeneratedRegex("(?<fine>罚款|处罚|罚金|罚|处以)|没收|所得|罚没款?|赔偿|费|价值|投资|加处罚款|[;。\n]", RegexOptions.RightToLeft)]
     private static partial Regex Purpose();
 

@@ -9,8 +9,8 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Cases.ImportedHistory;
 
-/// <summary>A bureau's register of earlier decisions, a row for each; also a file of 双公示, by its headings or its column codes. Each becomes a closed
-/// case without papers, clocks or debt.</summary>
+/// <summary>Imports a bureau's register of earlier decisions, one decision per row. A 双公示 file is also recognised, by its headings or its column codes. Each
+/// row becomes a closed case without papers, clocks or debt.</summary>
 internal sealed class ImportOldDecisions(
     PastOffice office,
     Workflow<Case> workflow,
@@ -59,7 +59,7 @@ internal sealed class ImportOldDecisions(
             .. UnitlessFineColumns,
         ]);
 
-    /// <summary>Why the fine that was stored for a row is not to be trusted; null where nothing speaks against it.</summary>
+    /// <summary>Returns the reason to doubt the fine stored for a row, or null if the row gives none.</summary>
     public static string? Doubt(BroughtIn row, Money? stored)
     {
         var said = row.Cells.GetValueOrDefault(Imposed, "");
@@ -70,8 +70,8 @@ internal sealed class ImportOldDecisions(
             : null;
     }
 
-    /// <summary>Makes cases of the rows that earlier releases kept in a table of their own, under the same ids. A row that cannot become one stays
-    /// there with its reason, and is tried again at the next start.</summary>
+    /// <summary>Converts the rows that earlier releases stored in a separate table into cases with the same ids. A row that cannot be converted stays there
+    /// with its reason, and is retried at the next start.</summary>
     async Task<bool> IDataMigration.Run(CancellationToken ct)
     {
         if (await Db.Set<OldDecision>().OrderBy(each => each.ImportedAt).ThenBy(each => each.Id).Select(each => each.Id).ToListAsync(ct) is not [_, ..] all)
@@ -81,7 +81,7 @@ internal sealed class ImportOldDecisions(
         foreach (var ids in all.Chunk(200))
             if (await Commit(ids) is not null)
             {
-                // One row has spoilt the others, or another process of the installation has done them: each goes by itself.
+                // One row has failed the whole batch, or another process of the installation has already converted it, so each row is retried separately.
                 foreach (var id in ids)
                     if (await Commit([id]) is { } fault && await Db.Set<OldDecision>().SingleOrDefaultAsync(each => each.Id == id, ct) is { } old)
                         await Leave(
@@ -168,7 +168,7 @@ internal sealed class ImportOldDecisions(
         var pardoned = number?.Kind == NumberedKind.NoPenalty;
         var kind = cells.Choice(PartyType, PartyKinds, null) ?? PartyKind.Organisation;
         var (fine, source) = (FineOf(cells, pardoned, Imposed), SourceOf(cells));
-        // A penalty of no kind would be read as none.
+        // A penalty without any kind would be read as no penalty.
         var unnamed = fine is null || PenaltyKinds.All.Append(PenaltyKinds.Warning).Any(other => cells.Text(Imposed).Contains(other, StringComparison.Ordinal));
         var imposed = unnamed && !pardoned ? cells.ReadLine(Imposed, 2000, "处罚内容未记载") : null;
         cells.Fills(Imposed, imposed, "没有罚款，也没有填写处罚内容。");
@@ -196,7 +196,7 @@ internal sealed class ImportOldDecisions(
                 Division = party.Division,
                 EnterpriseId = party.Source?.Id,
                 Agency = await AgencyOf(party.Division, ct) ?? new("", "未登记的机关", "未登记", party.Division, "", "", ""),
-                // Address and representative of today need not be those of that time.
+                // Today's address and legal representative may differ from those at the time of the decision.
                 Party = new(kind, party.Name, kind == PartyKind.Person ? null : party.Code ?? party.Source?.CreditCode, null, "未记载", null),
                 ClueId = id,
                 ClueNumber = "历史导入",

@@ -9,7 +9,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Cases.ImportedHistory;
 
-// How far an open case has come. Each step needs the days and numbers that later papers and clocks rest on, and no others.
+// Reads the progress of an open case. Each step requires only the dates and numbers that later papers and clocks depend on.
 internal sealed partial class ImportOpenCases
 {
     private const string Step = "当前环节",
@@ -183,7 +183,7 @@ internal sealed partial class ImportOpenCases
         };
     }
 
-    // A day of a later step is never dropped in silence: step or day is wrong.
+    // Reports a fault for each filled cell that belongs to a later step, rather than ignoring it: either the step or the cell is wrong.
     private static void TooEarly(Cells cells, CaseState state, params string[] titles)
     {
         foreach (var title in titles.Where(title => cells.Optional(title) is not (null or "0")))
@@ -210,7 +210,7 @@ internal sealed partial class ImportOpenCases
         return penalty;
     }
 
-    // Papers say that the party has stated nothing where the file has nothing, so an empty cell does not pass for that.
+    // If the case file has no statement, papers say that the party made none. An empty cell is therefore not accepted as meaning "no statement".
     private Defence? DefenceOf(Cells cells, (string, DateOnly?) after)
     {
         if (cells.AsTyped(Statement).Length == 0)
@@ -240,7 +240,7 @@ internal sealed partial class ImportOpenCases
         return days;
     }
 
-    // Only the clocks that run now are started, each on its real day.
+    // Starts only the clocks that are still running, each from its actual start date.
     private async Task Resume(CaseWork work, Course course)
     {
         var caseFile = work.Case;
@@ -265,7 +265,7 @@ internal sealed partial class ImportOpenCases
                     await Start(key, told);
         }
         var running = await work.Clocks.Running(caseFile.Id, work.Cancellation);
-        // What was late before the import is shown as late, and is no news to send out.
+        // A deadline that was overdue before the import is shown as overdue, but triggers no notification.
         foreach (var clock in running.Where(clock => clock.DueOn < work.Today))
             clock.WarnedOn = work.Today;
         caseFile.Acted(work.Now, running);

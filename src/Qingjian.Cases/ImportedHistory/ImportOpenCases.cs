@@ -12,7 +12,8 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Cases.ImportedHistory;
 
-/// <summary>在办案件: cases that were filed before this program and go on in it. This half reads who and what; the other how far it has come.</summary>
+/// <summary>在办案件: imports cases that were filed before this program was introduced and continue in it. This file reads the party and the act; the other part of
+/// the class reads the progress.</summary>
 internal sealed partial class ImportOpenCases(
     PastOffice office,
     Workflow<Case> cases,
@@ -134,7 +135,7 @@ internal sealed partial class ImportOpenCases(
         }) { Papers = [.. papers.Where(paper => paper.Number.Length > 0)] };
     }
 
-    // Further visits of a case hang on its clue. It says no more than the row does.
+    // Builds a clue for the case, because further inspections are attached to a case's clue. The clue contains only what the row states.
     private static Clue ClueOf(Case caseFile) =>
         new()
         {
@@ -155,7 +156,7 @@ internal sealed partial class ImportOpenCases(
             Division = caseFile.Division,
             Place = caseFile.Place,
             Element = "other",
-            // More people read clues than cases.
+            // The facts are left out, because more people may read clues than cases.
             Content = "导入在办案件时补建的线索，原线索见原案卷。",
             FilingFrom = caseFile.FoundOn,
             FilingDone = caseFile.FiledOn,
@@ -188,7 +189,7 @@ internal sealed partial class ImportOpenCases(
         };
     }
 
-    // 处罚法 art 42: two officers whose certificates hold today.
+    // 处罚法 art 42: two officers whose certificates are valid today.
     private async Task<List<CaseRole>> Investigators(Cells cells, string division, DateOnly? filed, CancellationToken ct)
     {
         var (named, roles) = (await Reader.Officers(cells, Officers, division, ct), new List<CaseRole>());

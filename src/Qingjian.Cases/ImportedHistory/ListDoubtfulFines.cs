@@ -3,12 +3,13 @@ using Qingjian.Matters.ImportedHistory;
 
 namespace Qingjian.Cases.ImportedHistory;
 
-/// <summary>Imported decisions whose stored fine is not what their row said. Earlier releases did not hold the two together. Nothing is changed.</summary>
+/// <summary>Lists imported decisions whose stored fine differs from what their row stated; earlier releases did not compare the two. Nothing is
+/// changed.</summary>
 internal static class ListDoubtfulFines
 {
     private const int AtOnce = 500;
 
-    /// <param name="Fine">As it is stored; null for none.</param>
+    /// <param name="Fine">The stored fine; null for none.</param>
     /// <param name="Why">What the row says instead.</param>
     internal sealed record Row(string Id, string Number, string Party, Money? Fine, string Why);
 

@@ -3,8 +3,8 @@ namespace Qingjian.Cases.ImportedHistory;
 /// <summary>The imported decisions that somebody has to look at. All others are listed with the rest of the past.</summary>
 internal static class ListOldDecisions
 {
-    /// <summary>A decision that an earlier release imported and that did not become a case, so that nothing counts it.</summary>
-    /// <param name="Why">What stands in the way.</param>
+    /// <summary>A decision that an earlier release imported and that could not be converted to a case, so it is not counted anywhere.</summary>
+    /// <param name="Why">Why the conversion failed.</param>
     internal sealed record Left(string Id, string Number, string Party, string? CreditCode, string Facts, DateOnly DecidedOn, Money? Fine, string Why);
 
     internal sealed record Removal([FormField("删除的理由", MaxLength = 200)] string Reason);

@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.ImportedHistory;
 
-/// <summary>An imported decision as format 2 stored it. The start makes a case of each, and nothing writes new ones.</summary>
+/// <summary>An imported decision as format 2 stored it. Each is converted to a case at start-up, and no new rows are written.</summary>
 internal sealed class OldDecision : IDivisionScoped
 {
     public required string Id { get; init; }
@@ -11,20 +11,20 @@ internal sealed class OldDecision : IDivisionScoped
     public bool NoPenalty { get; init; }
     public required string Party { get; init; }
 
-    /// <summary>The name as it is compared.</summary>
+    /// <summary>The party's name, normalised for comparison.</summary>
     public required string PartyKey { get; init; }
 
-    /// <summary>Of 18 symbols, or the 组织机构代码 of nine that became its symbols 9 to 17.</summary>
+    /// <summary>The 18-character credit code, or the nine-character 组织机构代码 that became its characters 9 to 17.</summary>
     public string? CreditCode { get; init; }
     public required string CauseCode { get; init; }
     public required string CauseName { get; init; }
     public required string Facts { get; init; }
 
-    /// <summary>Day of the discovery; that of the decision where the list did not say.</summary>
+    /// <summary>The day of discovery, or the day of the decision if the list did not state it.</summary>
     public DateOnly FoundOn { get; init; }
     public DateOnly DecidedOn { get; init; }
 
-    /// <summary>Null where none was given, or the list did not say.</summary>
+    /// <summary>Null if no fine was imposed or the list did not state it.</summary>
     public Money? Fine { get; init; }
     public required string ImportedByName { get; init; }
     public DateTimeOffset ImportedAt { get; init; }

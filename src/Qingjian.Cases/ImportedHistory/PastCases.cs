@@ -13,7 +13,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Cases.ImportedHistory;
 
-/// <summary>What the two tables of cases share: cause, origin, fine and agency, and what lies beside a case.</summary>
+/// <summary>The code shared by the two case imports: cause, origin, fine and agency, and the rows stored alongside a case.</summary>
 internal abstract partial class PastCases(PastOffice office, Workflow<Case> workflow, Rulebook book, InquiryLaw origins, IAgencies agencies)
     : PastImport<Case>(office, workflow)
 {
@@ -71,7 +71,7 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
             new(TenThousands, "与上一列只填一列。", Width: 16) { Also = ["罚款（万元）", "处罚金额（万元）", "CF_NR_FK"] },
         ];
 
-    /// <summary>For a register whose heading names no unit. They stand last, because lists that wait know their cells by place.</summary>
+    /// <summary>Columns for a register whose heading names no unit. They come last, because pending lists identify their cells by position.</summary>
     protected static IEnumerable<TemplateColumn> UnitlessFineColumns =>
         [
             new(Unitless, "原来的表没有写明是元还是万元的才用这一列。", Width: 14) { Also = ["罚款", "处罚金额", "罚款数额", "罚金", "金额"], Measured = true },
@@ -103,7 +103,7 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
             ""
         );
 
-    /// <summary>The cause that the row names, else the likeliest for its words; null where none fits.</summary>
+    /// <summary>Returns the cause that the row names, or else the likeliest cause for its text; null if none fits.</summary>
     protected Cause? CauseOf(Cells cells, string facts, DateOnly day, string cited = "")
     {
         var (typed, catalogue) = (UserInput.Narrow(cells.Code(Cause)), book.Causes(Db.Today));
@@ -135,14 +135,15 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
             .SelectMany(place => new[] { $"第{place.Article}条", $"第{ChineseNumber.Of(place.Article)}条" })
             .Any(article => cited.Contains(article, StringComparison.Ordinal));
 
-    // Among hundreds of causes some will share a few characters with any text. A guess needs the name or one of the officers' phrases whole.
+    // Among hundreds of causes, some share a few characters with any text. A guess therefore needs the cause's full name or one of the officers' phrases in
+    // full.
     private static bool Holds(string text, Cause row) =>
         row
             .Entry.Words.Concat(row.Entry.Bases.SelectMany(basis => basis.Words.Append(basis.Title)))
             .Append(row.Name)
             .Any(phrase => phrase?.Split(' ').All(word => text.Contains(word, StringComparison.OrdinalIgnoreCase)) == true);
 
-    // Lists bear the names of earlier catalogues too, whole or cut at the first bracket. Today's name goes first.
+    // Lists also contain cause names from earlier catalogues, in full or cut at the first bracket. The current name takes precedence.
     private Cause? Named(string typed, CauseCatalogue catalogue)
     {
         if (typed.Length == 0)
@@ -164,7 +165,7 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
         return cells.Text(Facts);
     }
 
-    /// <summary>The number of a decision with or without a penalty; null with a fault of its cell.</summary>
+    /// <summary>Reads the number of a penalty or no-penalty decision. An unreadable number gives null and a fault on its cell.</summary>
     protected static DecisionNumber? NumberOf(Cells cells, DateOnly? decided)
     {
         var number = DecisionNumber.Read(cells.Text(Number));
@@ -179,7 +180,7 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
         return number;
     }
 
-    /// <summary>Any other number, with the brackets of official papers where it has their form; empty for none.</summary>
+    /// <summary>Reads any other paper number, with the official brackets if it has the form of a document number; empty for none.</summary>
     protected static string Written(Cells cells, string title)
     {
         var typed = cells.ReadLine(title, 60);
@@ -189,7 +190,7 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
         return number.Written;
     }
 
-    // 渝环罚〔2024〕1 may be what is left of 渝环罚〔2024〕10号.
+    // Warns if the number lacks 号, because 渝环罚〔2024〕1 may be a truncated 渝环罚〔2024〕10号.
     private static void Stores(Cells cells, string title, DecisionNumber number)
     {
         cells.Stores(title, number.Written);
@@ -197,10 +198,11 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
             cells.Note(title, $"文号末尾没有“号”字，可能被截断了。将记为“{number.Written}”，请对照原件核对序号。");
     }
 
-    /// <summary>The fine in yuan; null for none, and with a fault of its cell.</summary>
+    /// <summary>Reads the fine in yuan. Returns null if there is no fine, or after reporting a fault on its cell.</summary>
     /// <param name="cells">The row.</param>
-    /// <param name="noPenalty">The decision imposes none.</param>
-    /// <param name="wordsTitle">Column with the words of the decision, where the table has one. They tell the unit, and must agree with the figure.</param>
+    /// <param name="noPenalty">Whether the decision imposes no penalty.</param>
+    /// <param name="wordsTitle">The column with the text of the decision, if the table has one. The text determines the unit, and must agree with the
+    /// figure.</param>
     protected static decimal? FineOf(Cells cells, bool noPenalty, string? wordsTitle = null)
     {
         var words = FinesInWords.Read(wordsTitle is null || noPenalty ? "" : cells.Text(wordsTitle));
@@ -286,10 +288,10 @@ internal abstract partial class PastCases(PastOffice office, Workflow<Case> work
     protected async Task<Agency?> AgencyOf(string division, CancellationToken ct) =>
         bureaux.TryGetValue(division, out var known) ? known : bureaux[division] = await agencies.For(division, ct);
 
-    /// <summary>A filing of which no more is known than that it took place: nobody is named as having proposed or approved it.</summary>
+    /// <summary>A filing known only to have taken place: nobody is named as having proposed or approved it.</summary>
     protected static Filing FilingElsewhere(DateOnly day) => new("历史导入，立案材料见原案卷", new(true, true, true, true), "", "", BeijingTime.StartOf(day));
 
-    /// <summary>Statistics count the case from the same commit on.</summary>
+    /// <summary>Adds the statistics row in the same commit as the case, so that the case counts at once.</summary>
     protected void Tally(Case caseFile, IReadOnlyList<DeadlineInstance> clocks) =>
         Db.Add(new CaseTally { Id = caseFile.Id, Division = caseFile.Division }).Entity.Follow(caseFile, clocks, []);
 

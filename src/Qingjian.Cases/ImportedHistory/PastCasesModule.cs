@@ -15,7 +15,8 @@ internal static class PastCasesModule
             .AddPastImport<ImportOldDecisions>()
             .AddPastImport<ImportOpenCases>();
 
-    /// <summary>Adds its act to the life of a case, and opens those by which the paper file is entered. After all other acts.</summary>
+    /// <summary>Adds the action for imported cases to the state machine of a case, and allows the actions by which the paper file is entered. Call it after all
+    /// other actions are added.</summary>
     public static void WithPast(this StateMachine<Case, CaseState> stateMachine) =>
         stateMachine.UserAction<RecordService, RecordService.Request>(
                 "record-service",

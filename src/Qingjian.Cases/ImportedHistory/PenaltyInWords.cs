@@ -20,7 +20,7 @@ internal static partial class PenaltyInWords
         Kind("限制从业", "(?:限制|禁止|不得)从[业事]"),
     ];
 
-    /// <param name="fine">As the register has it in a column of its own.</param>
+    /// <param name="fine">The fine from the register's separate column.</param>
     public static Penalty Read(string words, Money? fine)
     {
         var clauses = UserInput
@@ -39,7 +39,7 @@ internal static partial class PenaltyInWords
 
     private static (string, Regex) Kind(string kind, string words) => (kind, new(words, RegexOptions.CultureInvariant, TimeSpan.FromSeconds(1)));
 
-    // One between thousands parts no clauses.
+    // A thousands separator does not split clauses.
     [GeneratedRegex(",(?![0-9]{3})")]
     private static partial Regex Comma();
 

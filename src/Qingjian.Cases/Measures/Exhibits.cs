@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Measures;
 
-/// <summary>Lays what a measure brought into the evidence of a case.</summary>
+/// <summary>Adds the material produced by a measure to the evidence of a case.</summary>
 internal static class Exhibits
 {
     /// <summary>Adds a piece that the agency made itself: a stored file, or a paper by its id.</summary>

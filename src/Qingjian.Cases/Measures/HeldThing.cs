@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Measures;
 /// <param name="Quantity">数量 with its unit, e.g. 2台.</param>
 /// <param name="Model">型号 or 特征; may be empty.</param>
 /// <param name="Place">存放地点.</param>
-/// <param name="Sort">Of a seizure: one of the sorts that the law allows.</param>
+/// <param name="Sort">For a seizure: one of the categories that the law allows to be seized.</param>
 /// <param name="Seal">封条编号; null until it is sealed.</param>
 internal sealed partial record HeldThing(string Name, string Quantity, string Model, string Place, string? Sort = null, string? Seal = null)
 {
@@ -17,7 +17,7 @@ internal sealed partial record HeldThing(string Name, string Quantity, string Mo
     /// <summary>Most characters of a cell.</summary>
     public const int MaxWords = 200;
 
-    /// <summary>The list as it is kept, or what it lacks.</summary>
+    /// <summary>Returns the trimmed list to store, or a refusal that says what is wrong with it.</summary>
     /// <param name="things">As sent.</param>
     /// <param name="article">Article that asks for the list.</param>
     public static Outcome<List<HeldThing>> Listed(IReadOnlyList<HeldThing?> things, string article)
@@ -32,12 +32,12 @@ internal sealed partial record HeldThing(string Name, string Quantity, string Mo
         return listed;
     }
 
-    /// <summary>Whether nothing tells it from another: the same name however it is typed, and the same model or none given.</summary>
+    /// <summary>Whether the two items may be the same: the names match however they are typed, and the models match or one is missing.</summary>
     public bool MayBe(HeldThing other) => Alike(Name, other.Name) && (Model.Length == 0 || other.Model.Length == 0 || Alike(Model, other.Model));
 
     /// <summary>Takes an amount off the line: 4 of 10桶 are 4桶, and 6桶 are left.</summary>
     /// <param name="amount">In the unit of <see cref="Quantity"/>; null for all of it.</param>
-    /// <returns>Left is null where nothing is. Null where the quantity is no number with a unit, or does not hold that amount.</returns>
+    /// <returns>Left is null if nothing remains. The whole result is null if the quantity is not a number with a unit, or does not cover the amount.</returns>
     public (HeldThing Taken, HeldThing? Left)? Split(decimal? amount)
     {
         if (amount is not { } taken)
@@ -55,7 +55,7 @@ internal sealed partial record HeldThing(string Name, string Quantity, string Mo
     /// <summary>A list in one line, e.g. 水泵2台、台账3本.</summary>
     public static string Line(IEnumerable<HeldThing> things) => string.Join("、", things.Select(thing => thing.Name + thing.Quantity));
 
-    /// <summary>The line as it stands beside an item that somebody ticks.</summary>
+    /// <summary>Converts the line to the material shown beside a review item.</summary>
     public ItemMaterial Shown() =>
         new(Name + Quantity, Text: string.Join("，", new[] { Sort, Model, $"存放于{Place}", Seal }.Where(part => part is { Length: > 0 })));
 

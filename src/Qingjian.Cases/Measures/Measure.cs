@@ -2,22 +2,22 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures;
 
-/// <summary>A side track that takes hold of the party's things or of its production, by a paper that the party gets.</summary>
+/// <summary>A sub-procedure that restrains the party's property or its production, by a paper that the party receives.</summary>
 internal abstract class Measure : SubProcedure
 {
-    /// <summary>Number of the paper by which it holds; empty before there is one.</summary>
+    /// <summary>Number of the paper that puts the measure in effect; empty until there is one.</summary>
     public string Number { get; set; } = "";
 
-    /// <summary>From when it holds; null for what was never carried out.</summary>
+    /// <summary>When the measure took effect; null if it was never carried out.</summary>
     public DateTimeOffset? InEffectAt { get; set; }
 
-    /// <summary>Beijing day on which it ceased to hold.</summary>
+    /// <summary>Beijing day on which the measure ceased to be in effect.</summary>
     public DateOnly? EndedOn { get; set; }
 
     /// <summary>How many of its papers for the party are not served yet.</summary>
     public int Unserved { get; set; }
 
-    /// <summary>A paper of the measure is issued; one for the party waits for its service.</summary>
+    /// <summary>Awaits the issue of a paper of the measure, and counts it as unserved if it is for the party.</summary>
     public async Task<Paper> Issued(Task<Paper> issue)
     {
         var paper = await issue;
@@ -25,10 +25,10 @@ internal abstract class Measure : SubProcedure
         return paper;
     }
 
-    /// <summary>One of its papers was served. A correction is the case's to watch.</summary>
+    /// <summary>Records that a paper of the measure was served. A correction is not counted here, because the case tracks it.</summary>
     public void Served(Paper paper) => Unserved -= paper.CorrectsId is null && Unserved > 0 ? 1 : 0;
 
-    /// <summary>Whether and when it was carried out, for whoever ticks.</summary>
+    /// <summary>Describes whether and when the measure was carried out, for the reviewer's checklist.</summary>
     protected (string, string?) CarriedOut() => ("实施情况", InEffectAt is { } at ? $"已于{PaperWords.Of(at)}实施" : "尚未实施");
 
     protected InboxSummary Stands(string type, string word, string state, string path, IEnumerable<InboxEntry> entries) =>
@@ -37,7 +37,7 @@ internal abstract class Measure : SubProcedure
             Group = WorkGroup.Cases,
         };
 
-    /// <summary>A turn of the party, on its own page.</summary>
+    /// <summary>An inbox entry for the party, on the party's own page.</summary>
     protected InboxEntry ByParty(string step) =>
         new(step, ActedAt)
         {

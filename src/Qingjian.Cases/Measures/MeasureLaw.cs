@@ -7,7 +7,7 @@ internal enum GroundFor
 {
     Seizure,
 
-    /// <summary>To leave out a seizure that is otherwise due.</summary>
+    /// <summary>To omit a seizure that is otherwise mandatory.</summary>
     Exemption,
     Limit,
     Stop,
@@ -19,8 +19,8 @@ internal enum GroundFor
 /// <param name="Id">Stable key.</param>
 /// <param name="Measure">What it allows.</param>
 /// <param name="Text">The ground, Chinese.</param>
-/// <param name="Article">Where it stands, e.g. 某办法第4条第1款第4项.</param>
-/// <param name="Required">The measure must be taken, not only may.</param>
+/// <param name="Article">The provision that states the ground, e.g. 某办法第4条第1款第4项.</param>
+/// <param name="Required">Whether the measure is mandatory rather than discretionary.</param>
 internal sealed record MeasureGround(string Id, GroundFor Measure, string Text, string Article, bool Required);
 
 /// <param name="FinedUnder">Article of the first fine, or its beginning.</param>
@@ -30,7 +30,7 @@ internal sealed record DailyArticle(string FinedUnder, string Article);
 /// <summary>One version of <c>law/measures</c>.</summary>
 /// <param name="SeizureBasis">Article that gives the power to seize.</param>
 /// <param name="SeizableSorts">What may be seized, e.g. 设备.</param>
-/// <param name="SeizureWarnDays">Calendar days before the last day of a seizure from which it is urged.</param>
+/// <param name="SeizureWarnDays">How many calendar days before the last day of a seizure the reminders begin.</param>
 /// <param name="DailyBasis">Article that allows the daily fine.</param>
 /// <param name="Grounds">All grounds.</param>
 internal sealed record MeasureRules(
@@ -41,10 +41,10 @@ internal sealed record MeasureRules(
     IReadOnlyList<MeasureGround> Grounds
 )
 {
-    /// <summary>What single laws say of the daily fine beside <see cref="DailyBasis"/>; none once the code has taken their place.</summary>
+    /// <summary>The daily-fine articles of individual laws, in addition to <see cref="DailyBasis"/>; empty once the code has replaced those laws.</summary>
     public IReadOnlyList<DailyArticle> DailyArticles { get; init; } = [];
 
-    /// <summary>The articles that allow a daily fine after a fine under this one, the special before the general.</summary>
+    /// <summary>Lists the articles that allow a daily fine after a fine under the given article, the special provision before the general one.</summary>
     public string DailyBasisAfter(string penaltyArticle) =>
         string.Join(
             '；',
@@ -62,6 +62,6 @@ internal sealed class MeasureLaw(IOptions<StorageOptions> storage)
 
     public MeasureRules On(DateOnly day) => table.On(day).Body;
 
-    /// <summary>The digest of the file that holds on a day, by which the legal desk confirms it.</summary>
+    /// <summary>The digest of the file in force on a day, by which the legal desk confirms that file.</summary>
     public string Digest(DateOnly day) => table.On(day).Sha256;
 }

@@ -29,7 +29,7 @@ internal static class MeasureText
             .. List("清单", things),
         ];
 
-    /// <summary>A list of things under its title.</summary>
+    /// <summary>A list of items under its title.</summary>
     public static IReadOnlyList<Block> List(string title, IReadOnlyList<HeldThing> things) =>
         [new Paragraph(title, ParagraphKind.Caption), HeldThing.Table(things)];
 

@@ -56,7 +56,7 @@ internal static class MeasuresModule
         return services;
     }
 
-    /// <summary>The acts on a case by which measures begin.</summary>
+    /// <summary>The actions on a case by which measures begin.</summary>
     public static void WithMeasures(this StateMachine<Case, CaseState> stateMachine) =>
         stateMachine.UserAction<ProposePreservation, ProposePreservation.Request>(
                 "propose-preservation",

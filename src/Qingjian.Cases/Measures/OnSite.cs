@@ -17,11 +17,11 @@ internal enum PartyPresence
 
 /// <summary>Who was there when a measure was carried out.</summary>
 /// <param name="Presence">Whether the party signed.</param>
-/// <param name="Attendee">Who stood for the party; null where nobody came.</param>
+/// <param name="Attendee">Who attended for the party; null if nobody came.</param>
 /// <param name="Witness">见证人.</param>
 internal sealed record OnSite(PartyPresence Presence, string? Attendee, string? Witness)
 {
-    /// <summary>Whose signature is missing, or null.</summary>
+    /// <summary>Returns a refusal if the attendee or a required witness is missing, otherwise null.</summary>
     public Refusal? Unsigned(string article) =>
         Presence != PartyPresence.Absent && string.IsNullOrWhiteSpace(Attendee)
             ? Refusal.OfField("no-attendee", "attendee", $"清单须由当事人签名或者盖章（{article}），请填写到场的当事人或者其受委托人。")
@@ -35,7 +35,7 @@ internal sealed record OnSite(PartyPresence Presence, string? Attendee, string? 
             ? Refusal.OfField("measure-time", "at", "实施时间应在发现违法行为之后、现在之前，请核对。")
             : null;
 
-    /// <summary>Whether it was carried out before the head approved. People give the time to the minute.</summary>
+    /// <summary>Whether the measure was carried out before the head approved it. One minute is allowed, because users enter the time to the minute.</summary>
     public static bool Early(DateTimeOffset at, DateTimeOffset? approvedAt) => approvedAt is null || at.AddMinutes(1) < approvedAt;
 
     public string Described() =>
@@ -43,7 +43,7 @@ internal sealed record OnSite(PartyPresence Presence, string? Attendee, string? 
         + (Presence == PartyPresence.Absent ? "" : $"（{Attendee!.Trim()}）")
         + (string.IsNullOrWhiteSpace(Witness) ? "" : $"；见证人：{Witness.Trim()}");
 
-    /// <summary>The lines on which they and the two officers sign.</summary>
+    /// <summary>Builds the signature lines for the attendee, the witness and the two officers.</summary>
     public SignatureLines Lines(Case caseFile) =>
         new([
             Presence == PartyPresence.Signed ? $"当事人（{Attendee!.Trim()}）签名或者盖章：" : $"注明：{Presence.InChinese()}。",

@@ -9,12 +9,12 @@ namespace Qingjian.Cases.Measures;
 /// <summary>The measures of a case as its party sees them: only those that were carried out, and nothing of what the agency plans.</summary>
 internal static class PartyMeasures
 {
-    /// <param name="Facts">What is public of it.</param>
-    /// <param name="Path">Where the party's acts on it are sent.</param>
+    /// <param name="Facts">The public details of the measure.</param>
+    /// <param name="Path">Where the party's actions on the measure are sent.</param>
     /// <param name="State">Chinese word for its state.</param>
-    /// <param name="Version">To be sent back with an act.</param>
+    /// <param name="Version">To be sent back with an action.</param>
     /// <param name="Demands">What is held, or how production is to change.</param>
-    /// <param name="Clocks">The times that run for the party.</param>
+    /// <param name="Clocks">The deadlines that concern the party.</param>
     /// <param name="Next">What the party may do.</param>
     internal sealed record Held(
         PublicRestraints.Row Facts,
@@ -26,7 +26,7 @@ internal static class PartyMeasures
         IReadOnlyList<NextAction> Next
     );
 
-    /// <summary>What an act of the party answers.</summary>
+    /// <summary>The response to an action of the party.</summary>
     internal sealed record Moved(string Id, long Version);
 
     private static readonly string[] Own = [Seizure.Term, Seizure.Check, Seizure.Claim, Curb.Term, Curb.PlanTerm, Curb.ReportTerm];
@@ -77,10 +77,11 @@ internal static class PartyMeasures
 
     public static Task<Moved> Done(Measure measure, UnitOfWork _) => Task.FromResult(new Moved(measure.Id, measure.Version));
 
-    /// <summary>The party speaks for itself; what it hands in on paper is entered by the officers of the case.</summary>
+    /// <summary>Allows the party's own account, or the officers of the case, who enter what the party submits on paper.</summary>
     public static async Task<Refusal?> NeitherPartyNorOfficer(this CaseWork work) => work.Caller.EnterpriseId is null ? await work.Uncertified() : null;
 
-    /// <summary>The Beijing day on which the agency got something of the party: today from its own account, else the day that the officer gives.</summary>
+    /// <summary>The Beijing day on which the agency received a submission: today if it came from the party's account, otherwise the day that the officer
+    /// enters.</summary>
     public static Outcome<DateOnly> ReceivedOn(this CaseWork work, Measure measure, DateOnly? given)
     {
         var on = work.Caller.EnterpriseId is null ? given ?? work.Today : work.Today;

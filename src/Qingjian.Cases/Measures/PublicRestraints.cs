@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Measures;
 
-/// <summary>What everybody may know of seizures and of orders on production (查封办法 art 7, 限停办法 art 4): nothing that an officer typed.</summary>
+/// <summary>The public details of seizures and production orders (查封办法 art 7, 限停办法 art 4). They include no text that an officer typed.</summary>
 internal static class PublicRestraints
 {
     /// <param name="Id">Id of the measure.</param>
@@ -28,7 +28,7 @@ internal static class PublicRestraints
         IReadOnlyList<DateOnly> PartsReleasedOn
     );
 
-    // Strangers have no area: what is public is read past the filter.
+    // Anonymous callers have no division, so the public data is read without the query filter.
     public static async Task<Ok<Page<Row>>> List<T>([AsParameters] ListQuery query, MattersDb db, CancellationToken ct)
         where T : Restraint
     {

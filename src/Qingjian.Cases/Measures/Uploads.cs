@@ -2,10 +2,11 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Measures;
 
-/// <summary>Files that come with an act on a side track.</summary>
+/// <summary>Files that come with an action on a sub-procedure.</summary>
 internal static class Uploads
 {
-    /// <summary>The files of these ids, entered into the log with the act, or why not. Another authority encloses only what it uploaded itself.</summary>
+    /// <summary>Finds the files with these ids and enters them in the evidence log with the action, or returns a refusal. A user of another authority may
+    /// attach only their own uploads.</summary>
     public static async Task<Outcome<IReadOnlyList<StoredFile>>> Uploaded(this FileStore files, IReadOnlyList<string>? ids, CaseWork work)
     {
         var asked = (ids ?? []).Distinct().ToList();

@@ -5,7 +5,8 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Measures;
 
-/// <summary>Ends what ends by itself: a registration lapses, a seizure is overdue, a claim notice and a limit on production run out.</summary>
+/// <summary>Handles the terms that expire automatically: a registration lapses, a seizure becomes overdue, and a claim notice or a production limit runs
+/// out.</summary>
 [Job("查封扣押等措施到期")]
 internal sealed class WatchMeasures(MattersDb db, Workflow<Preservation> preservations, Workflow<Seizure> seizures, Workflow<Curb> curbs) : IRecurringJob
 {
@@ -17,7 +18,7 @@ internal sealed class WatchMeasures(MattersDb db, Workflow<Preservation> preserv
         await Sweep<Curb, ExpireCurb>(curbs, Curb.Term, ct);
     }
 
-    // By the clocks, whose last day moves when a year's calendar is loaded. The desk leaves out what is in another state by now.
+    // Selects by the deadlines, because their last day can move when a year's calendar is loaded. The workflow skips measures that have moved to another state.
     private async Task Sweep<T, TAction>(Workflow<T> workflow, string key, CancellationToken ct)
         where T : Measure
         where TAction : EntityAction<T, TimeUp>

@@ -4,8 +4,8 @@ using Qingjian.Cases.SpotPenalties;
 
 namespace Qingjian.Cases.Mobile;
 
-/// <summary>Where office and phone disagree, the signed receipt can take the place of what was registered. That is a correction of the case like any
-/// other: its clocks are counted anew, and a second person approves.</summary>
+/// <summary>If the office and the phone recorded a service differently, the signed receipt can replace the registered service. This is an ordinary correction
+/// of the case: its clocks are recalculated, and a second person approves.</summary>
 internal sealed class CorrectByReceipt(MattersDb db)
 {
     private const string Counts = "counts",

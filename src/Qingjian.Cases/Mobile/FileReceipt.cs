@@ -7,8 +7,8 @@ using Qingjian.Cases.SpotPenalties;
 
 namespace Qingjian.Cases.Mobile;
 
-/// <summary>入卷: the service is registered by the act that the office uses, with the day on which it was signed. Where the office has registered the same
-/// service already, the receipt becomes its proof.</summary>
+/// <summary>入卷: the service is registered by the action that the office uses, with the day on which the receipt was signed. Where the office has registered the
+/// same service already, the receipt becomes its proof.</summary>
 internal sealed class FileReceipt(MattersDb db, FileStore files) : EntityAction<PhoneService, EmptyRequest>
 {
     public const string Differs = "service-differs";
@@ -21,7 +21,7 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : EntityAction<
         (entity.Obstacle, entity.Differs) = (null, false);
         if (paper.CancelledReason is { } reason)
             return Refusal.Of("paper-cancelled", $"这份文书已经作废（{reason}），当事人却已收到。请书面告知当事人，并送达新的文书。");
-        // The receipt of a visit's notice says more than the sentence in the record.
+        // The receipt for an inspection notice is more detailed than the sentence in the inspection record, so it replaces that entry.
         if (paper is { Code: "DOC03", Service.ProofFileId: null })
             return WithoutClocks(entity, paper, work.Today);
         if (paper.Service is { } other)
@@ -61,7 +61,7 @@ internal sealed class FileReceipt(MattersDb db, FileStore files) : EntityAction<
         return null;
     }
 
-    /// <summary>Puts the sheet into the file of the case, beside whatever proves the service there.</summary>
+    /// <summary>Adds the signed sheet to the case file, in addition to any existing proof of the service.</summary>
     public async Task<Refusal?> Keep(PhoneService entity, string line, UnitOfWork work) =>
         entity.IsOfCase() && await files.FindNamed([entity.ReceiptId], work.Cancellation) is [var sheet]
             ? await On<KeepReceipt, KeepSpotReceipt, KeepReceipt.Further>(entity, sheet, new(sheet, line), work)

@@ -8,8 +8,8 @@ using Qingjian.Matters.Mobile.Sightings;
 
 namespace Qingjian.Cases.Mobile;
 
-/// <summary>Moves the orders, cases and penalties of a sighting into the file that it got later. A firm's accounts read the cases in its file, so a case
-/// moves only when the source is its party.</summary>
+/// <summary>Moves the orders, cases and penalties of a sighting into the source file to which the sighting was later linked. A firm's accounts can read the
+/// cases in its file, so a case moves only if the source is its party.</summary>
 [StoredName("FollowSighting", Title = "现场发现的责令改正和案件归入污染源档案")]
 internal sealed class FollowSighting(MattersDb db, ISources sources, SubProcedureStore procedures, LiveSignals live) : IHandle<SightingLinked>, ICasesOfClue
 {
@@ -35,14 +35,15 @@ internal sealed class FollowSighting(MattersDb db, ISources sources, SubProcedur
     {
         if (seen is not { ClueId: { } clueId, EnterpriseId: { } sourceId })
             return [];
-        // The register may hear of a new source later than this.
+        // The source register may receive a new source only after this code has run.
         var source = await sources.Enterprise(sourceId, ct);
         var code = source is null ? seen.CreditCode : source.CreditCode;
         string?[] names = [seen.Target, source?.PartyName, registered ? seen.PartyName : null, code is null or "" ? source?.LegalRepresentative : null];
         return await Penalties(clueId, code, names, ct);
     }
 
-    /// <summary>The cases and penalties of a clue that lie in no file, and whose party has this code, or else one of these names; with their rows.</summary>
+    /// <summary>Lists the cases and penalties of a clue that belong to no source file and whose party has this code, or else one of these names, together with
+    /// their dependent rows.</summary>
     public async Task<List<object>> Penalties(string clueId, string? code, string?[] names, CancellationToken ct)
     {
         var cases = (await db.Set<Case>().Where(each => each.ClueId == clueId && each.EnterpriseId == null).ToListAsync(ct)).FindAll(each =>

@@ -8,20 +8,20 @@ using Qingjian.Matters.Mobile.Sightings;
 
 namespace Qingjian.Cases.Mobile;
 
-/// <summary>建立污染源档案 for the party of a case or of an order that is outside the register. The complaint, the clue and all that came of them move
-/// into that file; no signed word changes.</summary>
+/// <summary>建立污染源档案: creates a source file for the party of a case or order that is not in the register. The complaint, the clue and everything that arose from
+/// them move into that file; no signed text changes.</summary>
 internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin origin, FollowSighting following, Workflow<Clue> clues, LiveSignals live)
 {
     /// <param name="Offer">Null where there is nothing to offer the caller.</param>
     internal sealed record Answer(Offered? Offer);
 
-    /// <param name="Name">Proposed for the file, like the address.</param>
-    /// <param name="Known">Files that it may be after all: those with its code, or else its name.</param>
+    /// <param name="Name">The proposed name of the file. The address is also a proposal.</param>
+    /// <param name="Known">Existing files that may belong to the party: those with its credit code, or else with its name.</param>
     internal sealed record Offered(string Party, string Name, string Address, string? CreditCode, string? Representative, IReadOnlyList<KnownFile> Known);
 
     internal sealed record KnownFile(string Id, string Name);
 
-    /// <param name="KnownId">One of the known files, which it joins; null opens a new one.</param>
+    /// <param name="KnownId">The existing file to join; null creates a new file.</param>
     internal sealed record Request(
         [FormField("种类")] FoundKind Kind,
         [FormField("名称", MaxLength = 100, Hint = "没有字号的，写明谁的什么场所")] string Name,
@@ -54,7 +54,7 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
         if (it is null || !May(it))
             return new Answer(null);
         var (party, known) = (it.Party, (await Known(it.Party, ct)).ConvertAll(each => new KnownFile(each.Id, each.Name)));
-        // A person's own address is where he lives.
+        // An individual's own address is their home, so the place of the act is proposed instead.
         var address = party.Kind == PartyKind.Person || party.Address.Length == 0 ? it.Place : party.Address;
         return new Answer(new(party.Name, party.Name, address, CodeOf(party), HeadOf(party), known));
     }
@@ -93,7 +93,7 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
 
         var visits = db.Inspections.Where(record => record.TaskId == clue.TaskId || record.ClueId == clue.Id).Select(record => record.NotebookId);
         var orders = await db.Set<SiteOrder>().Where(each => each.EnterpriseId == null && visits.Contains(each.NotebookId)).ToListAsync(work.Cancellation);
-        // The accounts of a source read what lies in its file, so only what is against this party moves.
+        // A source's accounts can read everything in its file, so only the rows against this party are moved.
         var own = orders.Where(each => UserInput.NameKey(each.PartyName) == UserInput.NameKey(party.Name) || (each.CaseId is not null && each.CaseId == clue.CaseId));
         foreach (var row in (object[])[.. own, .. await following.Penalties(clue.Id, CodeOf(party), [party.Name], work.Cancellation)])
             db.Entry(row).Property(nameof(clue.EnterpriseId)).CurrentValue = sourceId;
@@ -122,10 +122,10 @@ internal sealed class OfferSourceFile(MattersDb db, ISources sources, CaseOrigin
         };
     }
 
-    /// <returns>Whether the caller sees a case or an order with this id, and what could get a file.</returns>
+    /// <returns>Whether the caller can see a case or an order with this id, and the subject for which a file could be created.</returns>
     private async Task<(bool Seen, Subject? It)> Find(string id, CancellationToken ct)
     {
-        // The register is read by many who may not know of a case under seal.
+        // Sealed cases are excluded, because many readers of the register may not know of them.
         var free = db.Clues.Where(clue => clue.EnterpriseId == null && !db.CaseSeals.Any(seal => seal.ObjectId == clue.Id));
         if (await db.Set<Case>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == id, ct) is { } caseFile)
             return caseFile is { EnterpriseId: null, Party.Post: null } && await free.FirstOrDefaultAsync(each => each.Id == caseFile.ClueId, ct) is { } filed

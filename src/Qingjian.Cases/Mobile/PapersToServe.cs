@@ -9,11 +9,11 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Cases.Mobile;
 
-/// <summary>In whose file a paper lies, and on whom it is served.</summary>
+/// <summary>The entity whose file contains a paper, and the party on whom the paper is served.</summary>
 /// <param name="Type">case, spot-penalty, task or site-order.</param>
 /// <param name="Matter">案由.</param>
 /// <param name="Form">The kind of party, which says who may sign; null where nobody entered it.</param>
-/// <param name="Mine">The caller is one of its officers.</param>
+/// <param name="Mine">Whether the caller is one of the entity's officers.</param>
 internal sealed record PaperOwner(string Type, string Id, string Matter, string Party, PartyForm? Form, string? Representative, string Address, bool Mine);
 
 /// <summary>The issued papers that wait for their service.</summary>
@@ -22,14 +22,14 @@ internal sealed class PapersToServe(MattersDb db, SubProcedureStore procedures, 
     private const int Max = 300,
         MaxVisits = 30;
 
-    // They go to another authority, which answers in its own way.
+    // Transfer papers go to another authority, which responds by its own procedure.
     private static readonly string[] Transfers = ["DOC43", "DOC45", "DOC46"];
 
     internal sealed record Due(string Id, string Title, string? Number, DateOnly PrintedOn, PaperOwner Owner);
 
     internal sealed record Answer(IReadOnlyList<Due> Papers);
 
-    /// <summary>The caller's own with the notices of his next visits, and the latest of his area.</summary>
+    /// <summary>Lists the caller's own papers, including the notices of their next visits, and the latest papers of their area.</summary>
     public async Task<Ok<Answer>> List(CancellationToken ct)
     {
         var me = db.Caller.PersonId;
@@ -49,7 +49,7 @@ internal sealed class PapersToServe(MattersDb db, SubProcedureStore procedures, 
         var own = waiting.Where(paper => paper.IssuedBy == me || handled.Contains(paper.OwnerId));
         List<Paper> papers = [.. await Latest(waiting, ct), .. await Latest(own, ct)];
         var due = new List<Due>();
-        // Of a visit that was sent anew only the last notice holds.
+        // If a visit was dispatched again, only its latest notice is valid.
         foreach (var paper in papers.DistinctBy(paper => paper.OwnerType == "task" ? paper.OwnerId : paper.Id))
             if (await OwnerOf(paper, ct) is { } owner && await MayGo(paper, owner, ct))
                 due.Add(new(paper.Id, paper.Title, paper.Number, paper.PrintedOn, owner));
@@ -81,7 +81,7 @@ internal sealed class PapersToServe(MattersDb db, SubProcedureStore procedures, 
     private static Task<List<Paper>> Latest(IQueryable<Paper> papers, CancellationToken ct) =>
         papers.OrderByDescending(paper => paper.IssuedAt).ThenBy(paper => paper.Id).Take(Max).ToListAsync(ct);
 
-    // Ids of those owners whose officer the caller is, and of his side tracks.
+    // Ids of the paper owners that the caller handles as an officer, and of the caller's sub-procedures.
     private async Task<List<string>> Handled(IQueryable<string> owners, CancellationToken ct)
     {
         var me = db.Caller.PersonId;
@@ -101,7 +101,7 @@ internal sealed class PapersToServe(MattersDb db, SubProcedureStore procedures, 
         ];
     }
 
-    // As the page of its case would offer it: a superseded notice must not reach the party.
+    // Whether the case page would offer to serve the paper. A superseded notice must not reach the party.
     private async Task<bool> MayGo(Paper paper, PaperOwner owner, CancellationToken ct)
     {
         var next = owner.Type switch

@@ -24,7 +24,7 @@ internal sealed class PhoneService : IStateful<PhoneServiceState>, IHoldsFiles
     public required string Number { get; init; }
     public required string PartyName { get; init; }
 
-    /// <summary>Kind and id of the thing in whose file the paper lies, as <see cref="PaperOwner"/> has them.</summary>
+    /// <summary>Kind and id of the entity whose file contains the paper, as <see cref="PaperOwner"/> has them.</summary>
     public required string FileType { get; init; }
 
     [UnderSeal, SealedWith, NamesVisit]
@@ -40,7 +40,7 @@ internal sealed class PhoneService : IStateful<PhoneServiceState>, IHoldsFiles
     public required string Relation { get; init; }
     public required string Place { get; init; }
 
-    /// <summary>Set where the paper was left.</summary>
+    /// <summary>The reason for refusing to sign; set if the paper was served by leaving it.</summary>
     public string? RefusalReason { get; init; }
     public string? Witness { get; init; }
 
@@ -52,13 +52,13 @@ internal sealed class PhoneService : IStateful<PhoneServiceState>, IHoldsFiles
     public required string ReceiptId { get; init; }
     public DateTimeOffset ArrivedAt { get; init; }
 
-    /// <summary>Another service of the paper is registered, and says something else.</summary>
+    /// <summary>Whether a different service of the same paper is already registered.</summary>
     public bool Differs { get; set; }
 
-    /// <summary>Why it is not the proof of the paper's service.</summary>
+    /// <summary>Why this receipt is not the proof of the paper's service.</summary>
     public string? Obstacle { get; set; }
 
-    /// <summary>Whether clocks of a case or a penalty run from it.</summary>
+    /// <summary>Whether the paper belongs to a case or an on-the-spot penalty, whose clocks start with the service.</summary>
     public bool IsOfCase() => FileType is "case" or "spot-penalty";
 
     public Service AsService()

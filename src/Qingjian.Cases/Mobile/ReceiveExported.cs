@@ -5,8 +5,8 @@ using Qingjian.Matters.Mobile.Phones;
 
 namespace Qingjian.Cases.Mobile;
 
-/// <summary>Takes in a receipt, or an order with its receipt, from the export of a phone whose officer cannot sign in. It gets the id that it would have
-/// got from the phone, so either may come first.</summary>
+/// <summary>Imports a receipt, or an order with its receipt, from the export of a phone whose officer cannot sign in. The row gets the same id as when the
+/// phone sends it directly, so either may arrive first.</summary>
 internal sealed class ReceiveExported(
     MattersDb db,
     InstallationKeys keys,
@@ -20,7 +20,7 @@ internal sealed class ReceiveExported(
 
     /// <param name="Key">An AES-256 key, wrapped for the server.</param>
     /// <param name="Sealed">JSON with what the phone would have sent, as <c>order</c> or as <c>service</c>, sealed for the place <c>served</c>.</param>
-    /// <param name="Signature">The phone's, on <c>served</c>, a line feed and the hexadecimal SHA-256 of that JSON.</param>
+    /// <param name="Signature">The phone's signature over <c>served</c>, a line feed and the hexadecimal SHA-256 of that JSON.</param>
     internal sealed record Request(string PhoneId, byte[] Key, byte[] Sealed, string Signature);
 
     internal sealed record Content(ReceiveSiteOrder.Request? Order = null, ReceiveReceipt.Request? Service = null);

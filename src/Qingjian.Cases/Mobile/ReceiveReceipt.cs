@@ -3,16 +3,17 @@ using Qingjian.Cases.Ordinary.Serving;
 
 namespace Qingjian.Cases.Mobile;
 
-/// <summary>Takes in a receipt from a phone. One that does not fit its paper as that stands now waits for a person. Sending twice is harmless.</summary>
+/// <summary>Accepts a receipt from a phone. A receipt that conflicts with the paper's current state waits for manual review. Sending it twice is
+/// harmless.</summary>
 internal sealed class ReceiveReceipt(MattersDb db, Workflow<PhoneService> workflow, PapersToServe papers, FileReceipt filing, FileStore files)
 {
-    /// <param name="Id">The same for each try.</param>
+    /// <param name="Id">Stays the same on every retry.</param>
     internal sealed record Request(string Id, string PaperId, SignedReceipt Receipt);
 
-    /// <param name="Obstacle">Why it waits; null when it is filed.</param>
+    /// <param name="Obstacle">Why the receipt waits for review; null if it was filed.</param>
     internal sealed record Taken(string Id, string? Obstacle);
 
-    /// <param name="officerId">On whose phone it was signed.</param>
+    /// <param name="officerId">The officer on whose phone the receipt was signed.</param>
     public async Task<Outcome<Taken>> Handle(Request request, string officerId, CancellationToken ct)
     {
         var (id, signed) = (SignedReceipt.RowId(officerId, request.Id), request.Receipt);
@@ -52,7 +53,7 @@ internal sealed class ReceiveReceipt(MattersDb db, Workflow<PhoneService> workfl
             await db.DiscardChanges();
             (service.State, service.Obstacle, service.Differs) = (PhoneServiceState.Waiting, why.Message, why.Code == FileReceipt.Differs);
             work = workflow.BeginCreate(service, "receive", line, ct).WithReason(why.Message);
-            // An archived file takes nothing more; the receipt then lies here alone.
+            // An archived case file accepts nothing more, so the receipt is then stored only here.
             _ = await filing.Keep(service, $"{line}，有待核对：{why.Message}", work);
         }
         work.Audit.AttachFile(sheet.Id, sheet.Sha256, sheet.Size);

@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>Cases, for whoever invites an expert.</summary>
+/// <summary>Looks up cases for the feature that invites experts.</summary>
 internal sealed class AdvisedCases(MattersDb db) : IAdvisable
 {
     public async Task<AdvisedMatter?> Find(string id, CancellationToken ct) =>
@@ -19,7 +19,7 @@ internal sealed class AdvisedCases(MattersDb db) : IAdvisable
             )
             : null;
 
-    // An opinion on a visit is bound into the cases that rest on that visit.
+    // An expert's opinion on a visit is filed with the cases based on that visit, so their archiving counts too.
     public async Task<bool> IsArchived(string id, CancellationToken ct)
     {
         var visits = await db.Inspections.IgnoreQueryFilters().Where(each => each.TaskId == id).Select(each => each.Id).ToListAsync(ct);

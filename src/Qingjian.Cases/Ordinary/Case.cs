@@ -35,27 +35,28 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
     public required string Division { get; init; }
     public string? EnterpriseId { get; set; }
 
-    /// <summary>The agency in whose name papers go out, under the name that it had when the case was proposed; all else as of the last paper.</summary>
+    /// <summary>The agency in whose name papers are issued. Its name is the one it had when the case was proposed; its other details are those of the latest
+    /// paper.</summary>
     public required Agency Agency { get; set; }
 
     [Encrypted("当事人的证件号码和住址", InLists = Party.Unreadable)]
     public required Party Party { get; set; }
 
-    /// <summary>The change of its party that waits for a head.</summary>
+    /// <summary>A change of the party that awaits a head's approval.</summary>
     [JsonIgnore]
     [Encrypted("当事人的证件号码和住址", InLists = "null")]
     public PartyChange? PartyChange { get; set; }
 
-    /// <summary>Of a case against a responsible person (双罚): the case that it came of, whose evidence it shares.</summary>
+    /// <summary>For a case against a responsible person (双罚): the firm's case from which it arose and whose evidence it shares.</summary>
     [JsonIgnore]
     [SealedWith]
     public string? FirmCaseId { get; init; }
 
-    /// <summary>The cases against responsible persons that came of it.</summary>
+    /// <summary>The cases against responsible persons that arose from this case.</summary>
     [JsonIgnore]
     public List<LinkedCase> Linked { get; set; } = [];
 
-    // where it came from
+    // The origin of the case.
     [SealedWith]
     public required string ClueId { get; init; }
     public required string ClueNumber { get; init; }
@@ -79,7 +80,7 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
     public required string CauseCode { get; set; }
     public required string CauseName { get; set; }
 
-    /// <summary>Its violations after the first; <see cref="CaseViolations"/> reads and writes all alike.</summary>
+    /// <summary>The violations after the first; <see cref="CaseViolations"/> reads and writes all violations in the same way.</summary>
     [JsonIgnore]
     public List<Violation> Further { get; set; } = [];
 
@@ -113,7 +114,7 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
     [JsonIgnore]
     public List<Rectification> EarlierOrders { get; set; } = [];
 
-    /// <summary>Of a case of 按日连续处罚: the case of the first fine.</summary>
+    /// <summary>For a case of 按日连续处罚: the case of the first fine.</summary>
     [JsonIgnore]
     [SealedWith]
     public string? OriginalId { get; init; }
@@ -126,7 +127,7 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
     [JsonIgnore]
     public List<CaseVisit> Visits { get; set; } = [];
 
-    /// <summary>The last request that somebody withdraw from it.</summary>
+    /// <summary>The latest request for somebody's recusal from the case.</summary>
     [JsonIgnore]
     public RecusalRequest? Recusal { get; set; }
 
@@ -148,18 +149,18 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
     [JsonIgnore]
     public DateOnly? CourtBy { get; set; }
 
-    /// <summary>What the law orders and is not done, each with its reason.</summary>
+    /// <summary>The measures that the law requires but that are omitted, each with its reason.</summary>
     [JsonIgnore]
     public List<Forgone> Forgone { get; set; } = [];
 
-    /// <summary>What runs beside it, in the order in which it began.</summary>
+    /// <summary>The sub-procedures of the case, in the order in which they began.</summary>
     [JsonIgnore]
     public List<TrackName> Tracks { get; set; } = [];
 
-    /// <summary>Day the masked decision went public; told by the publication desk.</summary>
+    /// <summary>Day the masked decision went public; reported by the publication workflow.</summary>
     public DateOnly? PublishedOn { get; set; }
 
-    /// <summary>Why the decision is lawfully not public, in Chinese; told by the publication desk.</summary>
+    /// <summary>Why the decision is lawfully not public, in Chinese; reported by the publication workflow.</summary>
     [JsonIgnore]
     public string? Unpublished { get; set; }
 
@@ -179,7 +180,7 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
     [JsonIgnore]
     public DateOnly? DueOn { get; set; }
 
-    /// <summary>The same of the limits on its own work, before any shift: what the agency is reminded of.</summary>
+    /// <summary>The earliest last day among the limits on the agency's own work, before any shift. Reminders to the agency use this day.</summary>
     [JsonIgnore]
     public DateOnly? WorkDueOn { get; set; }
 
@@ -187,7 +188,7 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
     [JsonIgnore]
     public DateOnly? HeardUntil { get; set; }
 
-    /// <summary>It came back to investigation and was not submitted again.</summary>
+    /// <summary>Whether the case was sent back to investigation and has not been resubmitted.</summary>
     [JsonIgnore]
     public bool SentBack { get; set; }
 
@@ -195,21 +196,22 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
     [JsonIgnore]
     public bool FinedByCourt { get; set; }
 
-    /// <summary>Digests of the rules that were unconfirmed when it passed review, as <see cref="NameList"/> keeps them; null once its notice is made.</summary>
+    /// <summary>Digests of the rules that were unconfirmed when the case passed review, in the format of <see cref="NameList"/>; null once its notice is
+    /// made.</summary>
     [JsonIgnore]
     public string? AwaitedRules { get; set; }
 
-    /// <summary>It is no row, but stands in for a penalty on the spot (<see cref="IStandIns"/>).</summary>
+    /// <summary>Whether this object is not a stored case but a stand-in for an on-the-spot penalty (<see cref="IStandIns"/>).</summary>
     [JsonIgnore]
     public bool OnTheSpot { get; init; }
 
-    /// <summary>Whose its clocks are.</summary>
+    /// <summary>The owner under which the case's clocks are stored.</summary>
     public ClockOwner ClockOwner() => new(OnTheSpot ? "spot-penalty" : "case", Id, Division);
 
-    /// <summary>What was decided, told or proposed last; null while the officers investigate.</summary>
+    /// <summary>The penalty most recently decided, notified or proposed; null while the officers investigate.</summary>
     public Penalty? LatestPenalty() => State == CaseState.Investigating ? null : Decision?.Penalty ?? Notice?.Penalty ?? Report?.Proposed;
 
-    /// <summary>The decision that stands as it was first made. Its day is the day of the penalty: a change is no new penalty.</summary>
+    /// <summary>The decision in force, as it was first made. Its date is the date of the penalty, because a change is not a new penalty.</summary>
     public Decision? FirstDecision() => FirstDecision(Decision, Undone);
 
     public static Decision? FirstDecision(Decision? standing, IEnumerable<UndoneDecision> undone) =>
@@ -217,10 +219,11 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
             ? null
             : undone.Reverse().TakeWhile(each => each.How is UndoneHow.Changed or UndoneHow.HeldUnlawful).LastOrDefault()?.Decision ?? standing;
 
-    /// <summary>Ids under which its papers and clocks lie: its own, those of its side tracks, and of the orders that were made on site.</summary>
+    /// <summary>Ids under which the case's papers and deadlines are stored: its own, those of its sub-procedures, and those of the orders made on
+    /// site.</summary>
     public List<string> Owners() => [Id, .. Companions().Select(each => each.Id)];
 
-    /// <summary>The things whose papers and evidence lie in its file.</summary>
+    /// <summary>The entities whose papers and evidence are in this case's file.</summary>
     public List<TrackName> Companions() =>
         [.. Tracks, .. Orders().Select(order => order.SiteOrderId).OfType<string>().Select(id => new TrackName("site-order", id))];
 
@@ -230,7 +233,7 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
     /// <summary>Whether a re-inspection ever found an order to rectify not obeyed.</summary>
     public bool Defied() => Orders().Exists(order => order.Finding is ReinspectionFinding.Continuing or ReinspectionFinding.Refused);
 
-    /// <summary>Its article or its penalty has something done within a term (限期), and no served order has set that term.</summary>
+    /// <summary>Whether the article or the penalty requires something within a term (限期) that no served order has set yet.</summary>
     public bool TermUnset() =>
         Party.Post is null
         && Daily is null
@@ -240,7 +243,7 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
             .Concat(Report?.Proposed.Other ?? [])
             .Any(words => words.Contains("限期", StringComparison.Ordinal));
 
-    /// <summary>After a court's fine it ends, unless the officers have proposed something else than a fine.</summary>
+    /// <summary>Whether the case ends because a court has fined the party. It does not end if the officers have proposed a penalty other than a fine.</summary>
     public bool EndsByTransfer() =>
         FinedByCourt && CaseStateMachine.Undecided.Contains(State) && (State is CaseState.Filed or CaseState.Investigating || Report?.Proposed.Fine is not null);
 
@@ -250,14 +253,14 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
     /// <summary>Whether a person is one of its two officers.</summary>
     public bool IsHandledBy(string? personId) => Investigators.Any(each => each.PersonId == personId);
 
-    /// <summary>Keeps what its inbox lines tell of the last act and of its running clocks.</summary>
+    /// <summary>Stores the time of the last action and the due dates of the running clocks, for the inbox.</summary>
     public void Acted(DateTimeOffset at, IReadOnlyCollection<DeadlineInstance> running)
     {
         ActedAt = at;
         Watch(running);
     }
 
-    /// <summary>Keeps what its inbox lines tell of its running clocks.</summary>
+    /// <summary>Stores the due dates of the running clocks, for the inbox.</summary>
     public void Watch(IReadOnlyCollection<DeadlineInstance> running)
     {
         DueOn = running.Where(clock => clock.Watched && clock.Key is not ("statement" or "hearing_request")).Min(clock => clock.DueOn);
@@ -268,7 +271,8 @@ internal sealed class Case : IStateful<CaseState>, INumbered, IOfEnterprise
         CourtBy = running.Where(clock => clock.Key == CourtWindow.Key).Min(clock => clock.DueOn ?? clock.NotBefore);
     }
 
-    /// <summary>What the party says takes the case back to where it is answered; without a served notice there is no such stage.</summary>
+    /// <summary>A new statement by the party returns the case to the stage at which statements are answered. Without a served notice there is no such
+    /// stage.</summary>
     public void HearParty()
     {
         if (State is CaseState.LegalReview or CaseState.Collective && Notice?.ReceivedOn is not null)

@@ -21,25 +21,26 @@ internal sealed record CaseRequest<TRequest>(CaseWork Work, TRequest Request)
     public DateOnly Today => Work.Today;
 }
 
-/// <summary>One act on a case. What it is given and what it leaves behind is the same for all: rules, papers, clocks, roles, evidence.</summary>
+/// <summary>One action on a case. All such actions work with and produce the same kinds of data: rules, papers, deadlines, roles, evidence.</summary>
 internal abstract class CaseAction<TRequest>(CaseServices services) : EntityAction<Case, TRequest>, ICaseStep
 {
-    /// <summary>The role in which the caller stands on the case from now on; somebody in a role that excludes it may not (办法30 arts 38, 47).</summary>
+    /// <summary>The role that the caller takes on the case with this action. Somebody in a conflicting role is refused (办法30 arts 38, 47).</summary>
     protected virtual CaseRoleKind? Role => null;
 
-    /// <summary>The same where it depends on the state.</summary>
+    /// <summary>The caller's role, for an action whose role depends on the state of the case.</summary>
     protected virtual CaseRoleKind? RoleIn(Case caseFile) => Role;
 
-    /// <summary>The archive (办法30 art 80) does not bar it: it leaves the file as it is, or the law allows it at any time.</summary>
+    /// <summary>Whether the action is allowed after archiving (办法30 art 80), because it does not change the file or the law allows it at any time.</summary>
     protected virtual bool AfterArchive => false;
 
-    /// <summary>What must be true of the case and the caller, whatever is asked. The button, the preview, the act and the check of the file read it.</summary>
+    /// <summary>What must be true of the case and the caller, whatever the request. The button, the preview, the action and the check of the file read these
+    /// rules.</summary>
     protected virtual Rule<CaseWork>[] Rules => [];
 
     /// <summary>What must be true of the request. It is tested after <see cref="Rules"/> and before anything is changed.</summary>
     protected virtual Rule<CaseRequest<TRequest>>[] RequestRules => [];
 
-    /// <summary>The lists that <see cref="Execute(CaseWork, TRequest)"/> tests itself, on what it has worked out.</summary>
+    /// <summary>The rules that <see cref="Execute(CaseWork, TRequest)"/> tests itself, on the results that it has calculated.</summary>
     protected virtual IEnumerable<RuleHeading> ResultRules => [];
 
     public IEnumerable<RuleHeading> Conditions =>
@@ -47,13 +48,13 @@ internal abstract class CaseAction<TRequest>(CaseServices services) : EntityActi
 
     public virtual bool Stands(Case caseFile) => true;
 
-    /// <summary>Whether there is anything to do it to yet.</summary>
+    /// <summary>Whether the case has anything yet to which the action applies.</summary>
     protected virtual Task<bool> IsOffered(CaseWork work) => Task.FromResult(true);
 
-    /// <summary>Whether its own rules hold, for an act that is offered only then.</summary>
+    /// <summary>Whether the action's own rules hold, for an action that is offered only then.</summary>
     protected async Task<bool> Allowed(CaseWork work) => await work.Check(Rules) is null;
 
-    /// <summary>Does it. It refuses only what it cannot find or read, and what breaks its <see cref="ResultRules"/>.</summary>
+    /// <summary>Performs the action. It refuses only if something cannot be found or read, or if its <see cref="ResultRules"/> are broken.</summary>
     protected virtual Task<Refusal?> Execute(CaseWork work, TRequest request) => Task.FromResult<Refusal?>(null);
 
     private Rule<CaseWork>[] AllRules =>

@@ -1,10 +1,10 @@
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>What an act answers.</summary>
+/// <summary>The response to an action on a case.</summary>
 /// <param name="Id">Case.</param>
 /// <param name="State">State now.</param>
 /// <param name="Version">Version now, for the next act.</param>
-/// <param name="PaperId">Paper made by the act.</param>
+/// <param name="PaperId">Paper made by the action.</param>
 /// <param name="PaperNumber">Its number.</param>
 internal sealed record CaseDone(string Id, CaseState State, long Version, string? PaperId, string? PaperNumber)
 {

@@ -3,14 +3,14 @@ using Qingjian.Cases.Ordinary.Parties;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>One piece of evidence on the case (办法30 art 26: eight kinds), pointing at where it already lies.</summary>
+/// <summary>One piece of evidence in the case (办法30 art 26: eight kinds). It refers to the original where that is already stored.</summary>
 [TamperEvident("case", nameof(CaseId))]
 internal sealed class CaseEvidence : IDivisionScoped, IHoldsFiles
 {
-    /// <summary>What the name of an attachment of the clue begins with.</summary>
+    /// <summary>The prefix of the name of a clue's attachment.</summary>
     public const string OfClue = "线索材料";
 
-    /// <summary>The rows of other systems' tables that gave a suspicion. Only their originals prove an element.</summary>
+    /// <summary>The name for the rows of other systems' tables that raised a suspicion. Only their originals prove an element.</summary>
     public const string ComparedSheet = $"{OfClue}（比对表）";
 
     public required string Id { get; init; }
@@ -23,7 +23,7 @@ internal sealed class CaseEvidence : IDivisionScoped, IHoldsFiles
     /// <summary>inspection, interview, photo, verdict, order, file or paper.</summary>
     public required string Origin { get; init; }
 
-    /// <summary>Id of the record, verdict or file it points at; of an interview, that of its record and its number there.</summary>
+    /// <summary>Id of the record, verdict or file referred to; for an interview, the id of its record and its number in that record.</summary>
     public required string OriginId { get; init; }
     public string? FileId { get; init; }
 
@@ -33,7 +33,7 @@ internal sealed class CaseEvidence : IDivisionScoped, IHoldsFiles
     public required string Provider { get; init; }
     public required string Proves { get; init; }
 
-    /// <summary>What of the case it proves, as the officer said; null where the kind of the piece tells.</summary>
+    /// <summary>The point of the case that the piece proves, as the officer stated it; null if the kind of the piece implies it.</summary>
     [JsonIgnore]
     public ProofPoint? Point { get; init; }
 
@@ -44,21 +44,22 @@ internal sealed class CaseEvidence : IDivisionScoped, IHoldsFiles
     /// <summary>The notice (DOC08) of its result.</summary>
     public string? NoticePaperId { get; set; }
 
-    /// <summary>Why nothing may rest on it; null while it counts.</summary>
+    /// <summary>Why the piece is excluded from the evidence; null while it counts.</summary>
     [JsonIgnore]
     public string? Excluded { get; set; }
 
     public DateTimeOffset AddedAt { get; init; }
     public required string AddedByName { get; init; }
 
-    /// <summary>An attachment of the clue. It bears the clue's words, which may be an informant's, so no paper prints what it proves.</summary>
+    /// <summary>Whether the piece is an attachment of the clue. It contains the clue's text, which may be an informant's, so no paper prints what it
+    /// proves.</summary>
     public bool CameWithClue() => this is { Origin: "file", Sha256: null } && Name.StartsWith(OfClue, StringComparison.Ordinal);
 
     /// <summary>The same piece in the file of another case.</summary>
     public CaseEvidence CopyFor(string caseId, int ordinal, DateTimeOffset at, string byName) => Copy(caseId, ordinal, at, byName, Proves, sameParty: true);
 
-    /// <summary>The same for another party, who has not been told its result, and of whom it does not prove who he is. Where it says 当事人, the
-    /// copy names the party that it comes from; what was seen or measured on site is about the firm.</summary>
+    /// <summary>Copies the piece for another party, who has not been told its result and whose identity it does not prove. The copy replaces 当事人 with the name
+    /// of the original party, or with the firm's name for what was seen or measured on site.</summary>
     public CaseEvidence SharedWith(Party giver, string caseId, int ordinal, DateTimeOffset at, string byName)
     {
         var name = Origin is "inspection" or "interview" or "photo" or "verdict" ? giver.Post?.Firm ?? giver.Name : giver.Name;
@@ -88,7 +89,7 @@ internal sealed class CaseEvidence : IDivisionScoped, IHoldsFiles
             AddedByName = byName,
         };
 
-    // What came with the clue or the record is theirs too.
+    // Files that came with the clue or the inspection record are not listed, because they also belong to that clue or record.
     IEnumerable<string> IHoldsFiles.Files() => this is { Origin: "file", Sha256: not null, FileId: { } own } ? [own] : [];
 }
 
@@ -128,7 +129,7 @@ internal enum ProofPoint
     [Label("违法行为")]
     Violation,
 
-    /// <summary>The monitoring data count: checks and calibrations of the instrument.</summary>
+    /// <summary>The monitoring data are valid: checks and calibrations of the instrument.</summary>
     [Label("数据有效")]
     Data,
 

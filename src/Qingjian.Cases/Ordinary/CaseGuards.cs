@@ -5,15 +5,15 @@ using Qingjian.Cases.Ordinary.NoticeStage;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>What the rules of a case ask of its file. Nothing here reads the database.</summary>
+/// <summary>The queries that the rules of a case make on its file. Nothing here reads the database.</summary>
 internal static class CaseGuards
 {
-    /// <summary>The first violation whose fine leaves the table and waits for a head.</summary>
+    /// <summary>The first violation whose fine deviates from the table and awaits a head's approval.</summary>
     public static Violation? Deviating(this Case caseFile) => caseFile.Violations().FirstOrDefault(one => one.Assessment is { AwaitsApproval: true });
 
     /// <summary>Whether the case rests on data of a monitor that nobody has reviewed (处罚法 art 41).</summary>
     /// <param name="caseFile">The case.</param>
-    /// <param name="evidence">Without what was excluded.</param>
+    /// <param name="evidence">The evidence, without excluded pieces.</param>
     public static bool RestsOnUnreviewedData(this Case caseFile, IReadOnlyList<CaseEvidence> evidence) =>
         caseFile.MonitorReview is null && evidence.Any(each => each.Origin == "verdict");
 
@@ -28,14 +28,14 @@ internal static class CaseGuards
     public static bool DiscussionStands(this Case caseFile) =>
         caseFile.Discussion is { Agreed: true } held && held.EvidenceVersion == caseFile.EvidenceVersion && !caseFile.HeardAfter(held.At);
 
-    /// <summary>Whether the heads have anything to meet about: they have not agreed, or not with all before them that is on file now.</summary>
+    /// <summary>Whether the heads still need to meet: they have not agreed, or the file has gained material since they did.</summary>
     public static bool ToDiscuss(this Case caseFile) => !caseFile.DiscussionStands() || caseFile.LegalReview?.At > caseFile.Discussion!.At;
 
     /// <summary>Whether the party stated its case, or was heard, after an instant.</summary>
     public static bool HeardAfter(this Case caseFile, DateTimeOffset at) =>
         caseFile.Defence?.StatedAt > at || (caseFile.Hearing is { PartyAbsent: false } held && held.RecordedAt > at);
 
-    /// <summary>Whether the party has given up all that its time to be heard is for.</summary>
+    /// <summary>Whether the party has waived every right for which its response period runs.</summary>
     public static bool WindowWaived(this Case caseFile) =>
         caseFile.Defence is { WaivedAt: not null } waived && (caseFile.Notice?.HearingOffered != true || waived.HearingWaived || waived.HearingAskedAt is not null);
 
@@ -54,7 +54,7 @@ internal static class CaseGuards
         : caseFile.Violations().Any(one => one.Law?.DutyReason is not null) ? "承办人改写了案由目录所列的违反的条款"
         : null;
 
-    /// <summary>Whether the penalty that was told has to be discussed. <see cref="DiscussionLaw"/> answers before the notice too.</summary>
+    /// <summary>Whether the notified penalty requires collective discussion. <see cref="DiscussionLaw"/> can also answer this before the notice.</summary>
     public static DiscussionNeed DiscussionTold(this Case caseFile) =>
         caseFile.Notice is { } notice ? (notice.Discussed ?? new(notice.HearingOffered ? notice.HearingReason : null)).Or(caseFile, notice.Penalty) : new(null);
 
@@ -64,10 +64,11 @@ internal static class CaseGuards
         && !caseFile.DecidedElsewhere()
         && caseFile.Undone.All(each => each.Decision.PaperId != decision.PaperId);
 
-    /// <summary>Tells one choice of bases from another; null before any.</summary>
+    /// <summary>A key that identifies the chosen legal bases; null before any is chosen.</summary>
     public static string? BasisKey(this Case caseFile) => caseFile.Joined(one => one.Law?.Chosen.Key) is { Length: > 0 } keys ? keys : null;
 
-    /// <summary>Whether a penalty is heavier than another: a larger fine in all or for one violation, a warning or another kind that was not told.</summary>
+    /// <summary>Whether a penalty is heavier than the notified one: a larger fine in total or for one violation, or a warning or another kind that was not
+    /// notified.</summary>
     public static bool Heavier(Penalty penalty, Penalty told) =>
         penalty.Fine > (told.Fine ?? Money.Zero)
         || (penalty.Parts ?? []).Zip(told.Parts ?? []).Any(part => part.First.Fine > (part.Second.Fine ?? Money.Zero))

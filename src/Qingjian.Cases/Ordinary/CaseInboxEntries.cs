@@ -9,7 +9,7 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>Whose turn a case is. Whoever fits two turns finds the first.</summary>
+/// <summary>The inbox entries of a case. A user who matches two entries sees the first.</summary>
 internal static class CaseInboxEntries
 {
     /// <summary>The violation, and what is outstanding where the state alone says that.</summary>
@@ -30,7 +30,7 @@ internal static class CaseInboxEntries
             yield return caseFile.Approves(Permission.DecideCases, CaseRoleKind.FilingApprover, "决定回避", recusal.PersonId);
         if (caseFile.PartyChange is not null && PartyChange.Open.Contains(caseFile.State))
             yield return caseFile.Approves(Permission.ApproveFiling, CaseRoleKind.FilingApprover, "审批更正当事人");
-        // A statement falls to the officers of the case wherever it reaches the file.
+        // The officers of the case answer a statement, at whichever stage it reaches the file.
         if (caseFile.Defence?.Unanswered == true && CaseStateMachine.Answers.Contains(caseFile.State))
             yield return caseFile.ByOfficers("复核陈述申辩");
         // The hearing is held whatever the agency does meanwhile; its chair records it.
@@ -153,7 +153,8 @@ internal static class CaseInboxEntries
         }
     }
 
-    // The agency head hears of a filing that waits for the head of the unit once its time is nearly over: he may have to refuse it, or the post is gone.
+    // A filing that waits for the head of the unit is shown to the agency head shortly before its deadline, because the agency head may have to refuse it, or
+    // the unit head's post may no longer exist.
     private static IEnumerable<InboxEntry> OfFiling(Case caseFile)
     {
         var approve = caseFile.Approves(Permission.ApproveFiling, CaseRoleKind.FilingApprover, "审批立案");
@@ -172,7 +173,7 @@ internal static class CaseInboxEntries
             : approve;
     }
 
-    // The officers see that the party is heard; the heads decide once it was, or its time is over.
+    // The officers ensure that the party is heard. The heads decide once the party has been heard or its time has run out.
     private static IEnumerable<InboxEntry> OfHearing(Case caseFile)
     {
         var step = ToHear(caseFile) ?? $"期满后{ToSubmit(caseFile) ?? "作出决定"}";
@@ -187,7 +188,7 @@ internal static class CaseInboxEntries
     // What the officers still have to do so that the party is heard.
     private static string? ToHear(Case caseFile) => HearingRules.Hearing.Prepend(HearingRules.NoticeServed).FirstBroken(caseFile)?.Todo;
 
-    // The legal review that they still have to ask for, or the discussion that the heads still have to hold.
+    // The legal review that the officers still have to request, or the discussion that the heads still have to hold.
     private static string? ToSubmit(Case caseFile) =>
         CaseGuards.LegalReviewNeeded(caseFile) is null || caseFile.LegalReviewStands()
             ? HearingRules.Discussed.FirstBroken((caseFile, caseFile.DiscussionTold()))?.Todo
@@ -209,7 +210,7 @@ internal static class CaseInboxEntries
             ShowsFrom = caseFile.HeardUntil is { } last && !caseFile.WindowWaived() ? BeijingTime.StartOf(last.AddDays(1)) : null,
         };
 
-    // The right to ask the court lapses for good, so the heads hear of it too.
+    // The right to apply to the court lapses permanently, so the heads are reminded too.
     private static IEnumerable<InboxEntry> OfCourtWindow(Case caseFile)
     {
         if (caseFile is not { CourtBy: { } last, State: CaseState.Served or CaseState.InExecution or CaseState.Demanded })
@@ -256,7 +257,7 @@ internal static class CaseInboxEntries
             {
                 Step = "查看决定书",
             };
-        // Its time stays open while the agency reviews and discusses.
+        // The party's time to respond stays open while the agency reviews and discusses.
         else if (caseFile is { State: CaseState.LegalReview or CaseState.Collective, Notice.ReceivedOn: not null, Defence: null or { WaivedAt: null } })
             yield return party with
             {
@@ -264,7 +265,7 @@ internal static class CaseInboxEntries
             };
     }
 
-    // Whoever handles it, with whatever post.
+    // An entry for the officers of the case, in whichever post they are signed in.
     private static InboxEntry ByOfficers(this Case caseFile, string step, WorkGroup? group = null) =>
         new(step, caseFile.ActedAt, group)
         {
@@ -273,7 +274,7 @@ internal static class CaseInboxEntries
             Due = caseFile.Due(),
         };
 
-    // The party's last day is no deadline of the heads: theirs is the time to decide.
+    // An entry for the heads. Its due date is the deadline for deciding, not the party's last day to respond.
     private static InboxEntry Decides(this Case caseFile, string step, WorkGroup? group = null) =>
         caseFile.By(Permission.DecideCases, CaseRoleKind.Decider, step) with
         {
@@ -293,7 +294,7 @@ internal static class CaseInboxEntries
             Group = WorkGroup.Approve,
         };
 
-    // Everybody with the duty whose part in the case does not exclude the role.
+    // An entry for everybody who has the permission and no conflicting role in the case.
     private static InboxEntry By(this Case caseFile, Permission permission, CaseRoleKind? role, string step, params IEnumerable<string> except) =>
         new(step, caseFile.ActedAt)
         {

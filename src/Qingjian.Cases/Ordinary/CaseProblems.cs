@@ -4,10 +4,10 @@ using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>The problems that were listed on the visits that a case came from. One that is the finding of the case is no matter of its own.</summary>
+/// <summary>The problems recorded on the visits from which a case arose. A problem that is the subject of the case is not handled separately.</summary>
 internal static class CaseProblems
 {
-    /// <param name="FollowsCase">Closing the case closes it.</param>
+    /// <param name="FollowsCase">Whether closing the case also closes the problem.</param>
     internal sealed record OpenProblem(string Id, string Number, ProblemState State, bool FollowsCase);
 
     public static async Task<List<OpenProblem>> Open(MattersDb db, Case caseFile, CancellationToken ct)
@@ -20,7 +20,7 @@ internal static class CaseProblems
         ];
     }
 
-    /// <summary>With the proposal of a case that rests on these tasks.</summary>
+    /// <summary>Hands the matching problems to the case when a case based on these tasks is proposed.</summary>
     public static async Task<Refusal?> Take(MattersDb db, Case caseFile, List<string?> taskIds, UnitOfWork work)
     {
         foreach (var problem in Same(caseFile, await Listed(db).Where(each => taskIds.Contains(each.TaskId)).ToListAsync(work.Cancellation)))
@@ -29,7 +29,7 @@ internal static class CaseProblems
         return null;
     }
 
-    /// <summary>With the closing of the case.</summary>
+    /// <summary>Closes the settled problems when the case is closed, and releases the others.</summary>
     public static async Task<Refusal?> Submit(CaseWork work)
     {
         var caseFile = work.Case;
@@ -42,7 +42,7 @@ internal static class CaseProblems
         return await Release(work);
     }
 
-    /// <summary>The case has ended without settling them, so they are to-dos again.</summary>
+    /// <summary>The case has ended without settling these problems, so they become to-dos again.</summary>
     public static async Task<Refusal?> Release(CaseWork work)
     {
         foreach (var problem in (await Of(work.Db, work.Case).ToListAsync(work.Cancellation)).FindAll(each => each is { InCase: true, State: not ProblemState.Closed }))
@@ -55,7 +55,7 @@ internal static class CaseProblems
     private static bool Settles(Case caseFile) =>
         caseFile.Rectification?.Finding is { } found ? found is ReinspectionFinding.Corrected or ReinspectionFinding.Stopped : caseFile.Decision is not null;
 
-    // Of several findings the case may be about some only.
+    // Selects the problems that the case covers, which may be only some of the findings.
     private static List<Problem> Same(Case caseFile, List<Problem> all) =>
         caseFile is { FirmCaseId: null, OriginalId: null }
             ? all.FindAll(each =>

@@ -77,7 +77,7 @@ internal static class CaseRules
         "更正当事人的申请还没有审批。请局领导先“批准更正当事人”或者“不同意更正”。"
     );
 
-    /// <summary>For the steps that would have to be taken again on a new basis.</summary>
+    /// <summary>For the steps that would have to be repeated if the legal basis changed.</summary>
     public static readonly Rule<CaseWork> BasisCurrent = new("law-changed", "选定依据以后法律有变化的，已经重新选定", "行政处罚法第三十七条", it =>
         it.Law.Outdated(it.Case, it.Today)
     );
@@ -115,7 +115,7 @@ internal static class CaseRules
         Defect = 6,
     };
 
-    /// <summary>Evidence that came after the decision was not its ground.</summary>
+    /// <summary>Evidence added after the decision is ignored, because the decision was not based on it.</summary>
     public static readonly Rule<CaseWork> ResultTold = new("result-not-told", "监测报告的结果已经告知当事人", "生态环境行政处罚办法第二十九条", async it =>
         (await it.Evidence()).FirstOrDefault(each =>
             each.MonitoringReport && !(each.AddedAt > it.Case.Decision?.At) && (each.ResultToldOn is null || each.ResultToldOn > it.Case.Decision?.On)
@@ -156,7 +156,8 @@ internal static class CaseRules
         HasBasis,
     ];
 
-    /// <summary>A case that was investigated before this program has its evidence, basis and weighing entered, for the next papers are made of them.</summary>
+    /// <summary>A case investigated before this program was introduced must have its evidence, basis and assessment entered, because the next papers are built
+    /// from them.</summary>
     public static readonly Rule<CaseWork> PaperFileEntered = new Rule<CaseWork>("past-file", "历史导入的案件已经登记原案卷的证据、依据和裁量", "", async it =>
         (
             await it.Check(Investigated)
@@ -178,7 +179,7 @@ internal static class CaseRules
         "文书要写明处罚依据，请先按原决定书“选定法律依据”。"
     );
 
-    /// <summary>An order to limit or stop production carries out the decision, so it is not received on a Beijing day before that.</summary>
+    /// <summary>An order to limit or stop production enforces the decision, so it must not be received on an earlier Beijing day than the decision.</summary>
     public static readonly Rule<(Case Case, Paper Paper, DateOnly On)> AfterDecision = new(
         "decision-not-served",
         "限产、停产的决定书不先于处罚决定书送达",
@@ -189,7 +190,7 @@ internal static class CaseRules
                 : null
     );
 
-    /// <summary>No penalty takes the place of a criminal one, and no case ends while it points to a crime.</summary>
+    /// <summary>An administrative penalty must not replace a criminal one, and a case cannot end while a hint of a crime is open.</summary>
     public static Rule<CaseWork> NoOpenHint(ICrimeHints hints) =>
         new("crime-hint-open", "有涉嫌犯罪提示的，已经提请移送，或者不移送的理由已经负责人批准", "行政处罚法第二十七条", async it =>
             (await hints.Open(it.Case, it.Cancellation))?.Why

@@ -13,7 +13,7 @@ using Qingjian.Platform.Documents.Papers.Numbers;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>What every act on a case works with.</summary>
+/// <summary>The services that every action on a case uses.</summary>
 internal sealed class CaseServices(
     MattersDb db,
     Clocks clocks,
@@ -51,10 +51,10 @@ internal sealed class CaseServices(
     public FileStore Files => files;
     public UnitHeads UnitHeads => unitHeads;
 
-    /// <summary>Before an act or a paper: violations that were stored without their words for a title get them.</summary>
+    /// <summary>Before an action or a paper: gives a title to violations that were stored without one.</summary>
     public void Name(Case caseFile) => caseFile.Name(law, db.Today);
 
-    /// <summary>Before a paper is made: articles and remedies as they are registered now, not as they stood when the case began.</summary>
+    /// <summary>Before a paper is made: updates the articles and remedies to those registered now, rather than when the case began.</summary>
     public async Task Refresh(Case caseFile, CancellationToken ct)
     {
         foreach (var one in caseFile.Violations())
@@ -63,11 +63,11 @@ internal sealed class CaseServices(
         caseFile.Agency = await Present(caseFile.Agency, ct);
     }
 
-    /// <summary>What party and agency of a case lack before a notice or decision can go out.</summary>
+    /// <summary>Lists the details that the party and the agency of a case lack before a notice or decision can be issued.</summary>
     public async Task<IReadOnlyList<Refusal>> Incomplete(Case caseFile, CancellationToken ct) =>
         caseFile.OnTheSpot ? [] : [.. new[] { await Unnamed(caseFile, ct), await Unfit(caseFile.Agency, ct) }.OfType<Refusal>()];
 
-    /// <summary>Why no notice or decision can name the party of a case.</summary>
+    /// <summary>Returns a refusal if the party's details are not complete enough for a notice or decision.</summary>
     public async Task<Refusal?> Unnamed(Case caseFile, CancellationToken ct) =>
         PaperHeading.Of(caseFile.Party, Correct, $"/cases/{caseFile.Id}#correct-party")
         ?? Unconfirmed(caseFile)
@@ -81,7 +81,7 @@ internal sealed class CaseServices(
             }
             : null;
 
-    /// <summary>Refuses a party that bears the name of a plant: a penalty is imposed on whoever holds the business licence.</summary>
+    /// <summary>Refuses a party that is named after a plant, because a penalty is imposed on the holder of the business licence.</summary>
     /// <param name="remedy">What to do, as a sentence.</param>
     /// <param name="path">Console address of the form in which it is done.</param>
     public async Task<Refusal?> OnlyPlant(Party party, string? enterpriseId, string remedy, string path, CancellationToken ct) =>
@@ -95,7 +95,8 @@ internal sealed class CaseServices(
             }
             : null;
 
-    /// <summary>Why no notice or decision can go out in the name of an agency. Looked up once, for the page asks it for several buttons.</summary>
+    /// <summary>Returns a refusal if no notice or decision can be issued in the agency's name. The result is cached, because the page asks for several
+    /// buttons.</summary>
     public async Task<Refusal?> Unfit(Agency agency, CancellationToken ct)
     {
         if (!unfitAgencies.TryGetValue(agency.Id, out var why))
@@ -104,7 +105,8 @@ internal sealed class CaseServices(
         return why;
     }
 
-    // The case stays with the name under which it was filed. An organisation that has closed keeps what the case knew of it.
+    // Loads the agency's current details, but keeps the name under which the case was filed. For an organisation that has closed, the details stored in the
+    // case remain.
     private async Task<Agency> Present(Agency agency, CancellationToken ct) =>
         (await officers.Agencies(ct)).FirstOrDefault(each => each.Id == agency.Id) is { } now
             ? now.AsAgency(now.Kind == OrganisationKind.Branch ? await agencies.For(now.Division, ct) : null) with
@@ -120,7 +122,7 @@ internal sealed class CaseServices(
         !(await officers.MayEnforceAt(personId, db.Now.AddDays(IOfficers.DaysOfNotice + 1), division, ct)).Try(out _, out var why)
         && why.Code == "officer-left";
 
-    /// <summary>Why a person may not enforce in a division now. Looked up once, for the page asks it for each of its buttons.</summary>
+    /// <summary>Returns a refusal if a person may not enforce in a division now. The result is cached, because the page asks for each of its buttons.</summary>
     public async Task<Refusal?> Uncertified(string personId, string division, CancellationToken ct)
     {
         if (!certified.TryGetValue(personId, out var why))

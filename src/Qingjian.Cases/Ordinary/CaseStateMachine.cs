@@ -15,7 +15,7 @@ using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>Where a case stands. One value; side tracks (rectification, review, suit) lie beside it.</summary>
+/// <summary>The state of a case. One value; sub-procedures (rectification, review, suit) run beside it.</summary>
 internal enum CaseState
 {
     /// <summary>The filing is proposed, the agency head has not decided.</summary>
@@ -87,28 +87,28 @@ internal enum CaseState
     Revoked,
 }
 
-/// <summary>The life of a case, in order of the procedure. Articles are those of the 生态环境行政处罚办法 (办法30).</summary>
+/// <summary>The state machine of a case, in order of the procedure. Articles are those of the 生态环境行政处罚办法 (办法30).</summary>
 internal static class CaseStateMachine
 {
-    /// <summary>Where the party is heard: its window does not close because the agency goes on (处罚法 arts 44, 45, 64).</summary>
+    /// <summary>The states in which the party may be heard. Its time to respond does not end just because the agency moves on (处罚法 arts 44, 45, 64).</summary>
     public static readonly CaseState[] Hears = [Investigating, Suspended, UnderReview, Notified, Hearing, LegalReview, Collective];
 
-    /// <summary>Where what the party said is answered.</summary>
+    /// <summary>The states in which the party's statement is answered.</summary>
     public static readonly CaseState[] Answers = [Investigating, UnderReview, Notified, Hearing, LegalReview, Collective];
 
-    /// <summary>While the time to decide runs.</summary>
+    /// <summary>The states in which the time to decide runs.</summary>
     public static readonly CaseState[] Undecided = [Filed, Investigating, UnderReview, Notified, Hearing, LegalReview, Collective];
 
-    /// <summary>From the filing to the closing.</summary>
+    /// <summary>The states between filing and closing.</summary>
     public static readonly CaseState[] Underway = [.. Undecided, Suspended, Decided, NoPenalty, Served, InExecution, Demanded, Court, Revoked];
 
     /// <summary>Where closing may be proposed.</summary>
     public static readonly CaseState[] Closable = [Served, InExecution, Demanded, Court, Terminated, Revoked, Transferred];
 
-    /// <summary>Where papers are served: a side track may begin before the filing, and has to be wound up when the case comes to nothing.</summary>
+    /// <summary>The states in which papers are served: a sub-procedure may begin before the filing, and has to be wound up when the case is dropped.</summary>
     public static readonly CaseState[] Serving = [.. Underway, CaseState.Filing, NotFiled, FilingRevoked, Terminated, Transferred];
 
-    /// <summary>The acts of the ordinary procedure; each side track adds the act by which it begins.</summary>
+    /// <summary>The actions of the ordinary procedure; each sub-procedure adds the action by which it begins.</summary>
     public static StateMachine<Case, CaseState> Ordinary() =>
         new StateMachine<Case, CaseState>("case", "案件", refusal: "case-state")
             .AllSingly("案件须逐件办理。")

@@ -60,7 +60,8 @@ internal enum CaseStage
 /// <summary>The steps of a case with their rules, for the page 办案条件 and for the check of the file.</summary>
 internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<FirstStep> openings, Workflow<Case> workflow, CaseServices caseServices, IServiceProvider services)
 {
-    /// <summary>The steps at which the stage changes in the declaration of the state machine. Every other has that of the step before it.</summary>
+    /// <summary>The steps at which a new stage begins, in the declaration order of the state machine. Every other step has the stage of the step before
+    /// it.</summary>
     internal static readonly Dictionary<string, CaseStage> StageFrom = new()
     {
         ["case.begin-investigation"] = CaseStage.Investigation,
@@ -84,8 +85,8 @@ internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<Fir
         ["case.record-service"] = CaseStage.Service,
     };
 
-    /// <param name="Kind">As the history names it.</param>
-    /// <param name="Word">As its button says.</param>
+    /// <param name="Kind">The step's name in the history.</param>
+    /// <param name="Word">The label of the step's button.</param>
     /// <param name="By">The roles that have the permission for it.</param>
     /// <param name="From">The states that allow it; empty for a step that is taken on a clue.</param>
     internal sealed record StepConditions(
@@ -97,11 +98,11 @@ internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<Fir
         IReadOnlyList<Condition> Conditions
     );
 
-    /// <param name="Code">Of its refusal.</param>
+    /// <param name="Code">The code of the rule's refusal.</param>
     /// <param name="Text">What has to be true.</param>
     /// <param name="Article">Empty for a rule of this program.</param>
     /// <param name="Rechecked">The check of the file tests it again.</param>
-    /// <param name="Defect">The item of 评查细则 that a decided case breaks with it.</param>
+    /// <param name="Defect">The item of 评查细则 that a decided case violates if it breaks this rule.</param>
     internal sealed record Condition(string Code, string Text, string Article, bool Rechecked, int? Defect);
 
     public static void Map(IEndpointRouteBuilder app) =>
@@ -110,7 +111,7 @@ internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<Fir
             .WithTags("cases")
             .WithSummary("办案各步骤的条件和依据");
 
-    /// <summary>Every step that people take, by stage. One that several posts take in different states is listed for each.</summary>
+    /// <summary>Lists every user step by stage. A step that several posts take in different states is listed once for each post.</summary>
     public List<StepConditions> All()
     {
         List<StepConditions> steps =
@@ -127,7 +128,8 @@ internal sealed class CaseSteps(StateMachine<Case> stateMachine, IEnumerable<Fir
         return [.. steps.OrderBy(step => step.Stage)];
     }
 
-    /// <summary>The lasting rules of the steps taken that the case breaks now, and the others that were skipped when a step was last taken.</summary>
+    /// <summary>Finds the lasting rules of completed steps that the case breaks now, and the other rules that were skipped when a step was last
+    /// taken.</summary>
     public async Task<List<BrokenRule>> Broken(Case caseFile, IEnumerable<Step> history, CancellationToken ct)
     {
         var work = new CaseWork(caseServices, caseFile, workflow.BeginChange(caseFile, "check", "案卷核查", ct));

@@ -6,7 +6,7 @@ using Qingjian.Cases.Ordinary.Serving;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>How the rows of this wing lie in the tables.</summary>
+/// <summary>How the entities of this feature map to tables.</summary>
 internal static class CaseTables
 {
     public static void Map(ModelBuilder model)

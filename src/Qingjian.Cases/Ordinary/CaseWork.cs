@@ -15,7 +15,8 @@ using Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>One act on a case or its side track, while it is asked about or done: the work with the papers, clocks, roles and evidence of the case.</summary>
+/// <summary>One action on a case or its sub-procedure, while it is checked or run: the unit of work with the papers, deadlines, roles and evidence of the
+/// case.</summary>
 internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork work, SubProcedure? actedOn = null)
 {
     // The papers that impose something on the party, or say what will be imposed.
@@ -36,7 +37,7 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
     public FileStore Files => services.Files;
     public IOfficials Officials => services.Officials;
 
-    /// <summary>The statutory limits of today, as a paper made now tells them.</summary>
+    /// <summary>The statutory limits in force today, as a paper issued now states them.</summary>
     public DeadlineTable Limits => Clocks.Limits(Today);
     public CancellationToken Cancellation => work.Cancellation;
     public AuditRecord Audit => work.Audit;
@@ -44,22 +45,22 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
     /// <summary>The paper or piece of evidence that is acted on; null for the case itself.</summary>
     public object? Part => work.Part;
 
-    /// <summary>The same in an act on a paper.</summary>
+    /// <summary>The paper being acted on, in an action on a paper.</summary>
     public Paper Sheet => (Paper)Part!;
 
-    /// <summary>The unit of work, for what moves along with the case.</summary>
+    /// <summary>The unit of work, for changes to other entities that go with the case.</summary>
     public UnitOfWork UnitOfWork => work;
 
-    /// <summary>The paper the act made last.</summary>
+    /// <summary>The paper that the action made last.</summary>
     public Paper? Paper { get; private set; }
 
-    /// <summary>What was ticked for the act; null where it asks for no ticks.</summary>
+    /// <summary>What was ticked for the action; null where it requires no ticks.</summary>
     public Approval? Approval { get; private set; }
 
     /// <summary>Whether the caller is one of the two officers of the case.</summary>
     public bool ByHandler => caseFile.IsHandledBy(Caller.PersonId);
 
-    /// <summary>What the time line says beyond the act's own name.</summary>
+    /// <summary>Adds what the history says beyond the action's own name.</summary>
     public void AddHistory(string title, string? reason = null)
     {
         work.AddHistory(title);
@@ -67,11 +68,12 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
             work.WithReason(reason);
     }
 
-    /// <summary>Keeps why a step that an article orders is not taken, in the place of an earlier reason.</summary>
+    /// <summary>Stores the reason for omitting a step that an article requires, replacing any earlier reason.</summary>
     public void Forgo(string step, string article, string reason) =>
         caseFile.Forgone = [.. caseFile.Forgone.Where(each => (each.Step, each.Article) != (step, article)), new(step, article, reason.Trim(), Caller.Name, Today)];
 
-    /// <summary>Tells that what came of the supervision orders behind its clues is settled; nothing for a case that no order began.</summary>
+    /// <summary>Notifies the supervision orders behind the case's clues that the matter has ended. Does nothing for a case that did not arise from an
+    /// order.</summary>
     public async Task Ends(string result)
     {
         var orders = await Db.Clues.Where(clue => clue.CaseId == caseFile.Id).Select(clue => clue.OrderId).ToListAsync(Cancellation);
@@ -82,10 +84,10 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
             work.Publish(new MatterEnded(order, result, $"/cases/{caseFile.Id}", established));
     }
 
-    /// <summary>A task begins with this act.</summary>
+    /// <summary>Creates a task with this action.</summary>
     public void CreateTask(FieldTask task, string title) => work.Create(task, "initiate", title).LinkTo($"/tasks/{task.Id}");
 
-    /// <summary>Another thing moves with the case.</summary>
+    /// <summary>Runs an action on another entity together with this action on the case.</summary>
     public Task<Refusal?> RunAction<TOther, TAction, TRequest>(TOther other, TRequest request)
         where TOther : class, IStateful
         where TAction : EntityAction<TOther, TRequest> => work.RunAction<TOther, TAction, TRequest>(other, request);
@@ -93,10 +95,10 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
     /// <summary>The refusal of the first broken rule that binds the caller, or null.</summary>
     public Task<Refusal?> Check(IEnumerable<Rule<CaseWork>> rules) => work.Check(rules, this);
 
-    /// <summary>The same for rules about something that the act has worked out.</summary>
+    /// <summary>Checks rules about a value that the action has computed.</summary>
     public Task<Refusal?> Check<T>(IEnumerable<Rule<T>> rules, T subject) => work.Check(rules, subject);
 
-    /// <summary>Reads something once for all the rules that look at it. It is told apart by its type.</summary>
+    /// <summary>Loads a value once for all the rules that need it. The cache key is the value's type.</summary>
     public async Task<T> Once<T>(Func<Task<T>> reading)
     {
         if (!read.TryGetValue(typeof(T), out var value))
@@ -108,7 +110,7 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
     public async Task<IReadOnlyList<CaseEvidence>> Evidence() =>
         await Once(() => Db.Set<CaseEvidence>().AsNoTracking().Where(e => e.CaseId == caseFile.Id && e.Excluded == null).OrderBy(e => e.Ordinal).ToListAsync(Cancellation));
 
-    /// <summary>Keeps the ticks of a request that has some, or says which item stands in the way.</summary>
+    /// <summary>Stores the ticks of a request that has any, or returns a refusal naming the item at fault.</summary>
     public async Task<Refusal?> Tick(object? request)
     {
         if (request is not ITicked ticked)
@@ -119,7 +121,8 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
         return null;
     }
 
-    /// <summary>Issues a paper of this case, in the name of its agency; under a title of its own where the name of its kind says either-or.</summary>
+    /// <summary>Issues a paper of this case in the name of its agency. If the name of the paper's kind offers alternatives, the paper gets a specific
+    /// title.</summary>
     public async Task<Paper> Issue(string code, Func<PaperHead, IReadOnlyList<Block>> words, string? correctsId = null, string? title = null)
     {
         await services.Refresh(caseFile, Cancellation);
@@ -140,22 +143,23 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
         );
     }
 
-    /// <summary>Puts a paper of this act before those who sign it, by their ids; null for any one head of the agency.</summary>
+    /// <summary>Submits a paper of this action to its signers, by their ids; null for any one head of the agency.</summary>
     public Task AskToSign(Paper paper, string capacity, IEnumerable<string>? people) => work.AskToSign(paper, capacity, people);
 
-    /// <summary>Starts a clock of what is acted on, the case or its side track, on a Beijing day, by the law of the paper that begins it.</summary>
+    /// <summary>Starts a deadline of the case or sub-procedure that the action is on, on a Beijing day, under the law of the paper that starts it.</summary>
     public Task StartClock(string key, DateOnly on, Paper? paper = null) => Clocks.Start(Owner, key, on, paper?.Id, paper?.PrintedOn, Cancellation);
 
-    /// <summary>The same for a limit in hours, from an instant.</summary>
+    /// <summary>Starts a deadline that is counted in hours, from an instant.</summary>
     public Task StartClock(string key, DateTimeOffset at) => Clocks.Start(Owner, key, at, Cancellation);
 
-    /// <summary>What a clock of the case or track waited for has happened, today unless a Beijing day is given.</summary>
+    /// <summary>Ends a clock of the case or track because the awaited event has happened, today unless a Beijing day is given.</summary>
     public Task EndClock(string key, string result, DateOnly? on = null) => Clocks.End(Owner.Id, key, on ?? Today, result, Cancellation);
 
-    /// <summary>A side track begins with this act on the case. Papers and clocks come with an act of its own: see <see cref="RunAction"/>.</summary>
-    /// <param name="procedure">In its first state.</param>
-    /// <param name="name">Name of the act it begins by, e.g. <c>propose</c>.</param>
-    /// <param name="title">Chinese line.</param>
+    /// <summary>Creates a sub-procedure with this action on the case. Its papers and deadlines come with an action of its own: see
+    /// <see cref="RunAction"/>.</summary>
+    /// <param name="procedure">The sub-procedure in its initial state.</param>
+    /// <param name="name">Name of the action by which the sub-procedure begins, e.g. <c>propose</c>.</param>
+    /// <param name="title">The history line, in Chinese.</param>
     public void Create<T>(T procedure, string name, string title)
         where T : SubProcedure
     {
@@ -166,25 +170,25 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
         work.Create(procedure, name, title, new { procedure.CaseId }).LinkTo(procedure.DescribeForInbox().Path);
     }
 
-    /// <summary>Another case begins with this act.</summary>
+    /// <summary>Creates another case with this action.</summary>
     public void CreateCase(Case other, string title) => work.Create(other, "propose-filing", title, new { from = caseFile.Id }).LinkTo($"/cases/{other.Id}");
 
-    /// <summary>The side tracks of the case, in the order in which they began.</summary>
+    /// <summary>The sub-procedures of the case, in the order in which they began.</summary>
     public Task<IReadOnlyList<SubProcedure>> SubProcedures() => services.Tracks.Of(caseFile, Cancellation);
 
-    /// <summary>Why a side track stands in the way of deciding on this penalty, or on none.</summary>
+    /// <summary>Why a sub-procedure prevents deciding on this penalty, or on no penalty.</summary>
     public async Task<Refusal?> HeldBack(Penalty? penalty) =>
         (await SubProcedures()).Select(procedure => procedure.BeforeDeciding(penalty)).OfType<Refusal>().FirstOrDefault();
 
-    /// <summary>Why a side track has ruled a fine out for good.</summary>
+    /// <summary>Why a sub-procedure has ruled a fine out for good.</summary>
     public async Task<Refusal?> FineBarred() => (await SubProcedures()).Select(procedure => procedure.BarsFine()).OfType<Refusal>().FirstOrDefault();
 
-    /// <summary>Tells the side track whose paper it is that it was received on a Beijing day.</summary>
+    /// <summary>Notifies the sub-procedure that owns a paper that the paper was received on a Beijing day.</summary>
     public Task<Refusal?> Served(Paper paper, DateOnly on) => services.Tracks.Served(this, paper, on);
 
     private ClockOwner Owner => new(Audit.ObjectType, Audit.ObjectId, caseFile.Division);
 
-    /// <summary>The party's time to be heard is over.</summary>
+    /// <summary>Ends the clocks of the party's time to be heard.</summary>
     public async Task EndWindow(string result)
     {
         foreach (var key in new[] { "statement", "hearing_request" })
@@ -204,7 +208,7 @@ internal sealed class CaseWork(CaseServices services, Case caseFile, UnitOfWork 
         return null;
     }
 
-    /// <summary>For the acts of side tracks: the caller is an officer of the case, and both officers may enforce today.</summary>
+    /// <summary>For the actions of sub-procedures: checks that the caller is an officer of the case, and that both officers may enforce today.</summary>
     public Task<Refusal?> Uncertified() => Check(CaseRules.Officers);
 
     /// <summary>Why an officer of the case may not enforce in its division today, or null.</summary>

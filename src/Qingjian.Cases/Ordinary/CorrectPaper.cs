@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>补正: an officer of the case corrects a slip of the pen in an issued paper by a new paper that names it. What changes the outcome is no slip: that
-/// takes a new decision.</summary>
+/// <summary>补正: an officer of the case corrects a clerical error in an issued paper by a new paper that names it. A change to the outcome is no clerical error:
+/// it takes a new decision.</summary>
 [Issues("COR", "COR-IN")]
 internal class CorrectPaper(CaseServices services) : PaperAction<CorrectPaper.Request>(services)
 {
@@ -45,7 +45,7 @@ internal class CorrectPaper(CaseServices services) : PaperAction<CorrectPaper.Re
     {
         var caseFile = work.Case;
         var (wrong, right) = (request.Wrong.Trim(), request.Right.Trim());
-        // What the party was to get is corrected towards the party; an inner paper is corrected in the file.
+        // The correction of a paper for the party is addressed to the party; that of an internal paper stays in the file.
         var correction = await work.Issue(
             paper.ForParty ? "COR" : "COR-IN",
             _ =>
@@ -68,7 +68,7 @@ internal class CorrectPaper(CaseServices services) : PaperAction<CorrectPaper.Re
         return null;
     }
 
-    // The words must stand in the paper as it was frozen, so that the correction can be held against it.
+    // The words must occur in the paper's frozen content, so that the correction can be compared with it.
     private static bool Says(Paper paper, string words)
     {
         return PaperContent

@@ -4,7 +4,7 @@ using Qingjian.Matters.Complaints;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>Answers the page of a complaint.</summary>
+/// <summary>Supplies the progress of a case to the page of a complaint.</summary>
 internal sealed class CourseOfCase(MattersDb db) : ICaseCourse
 {
     public async Task<CaseCourse?> Of(string caseId, CancellationToken ct) =>

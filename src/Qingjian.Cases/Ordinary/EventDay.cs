@@ -5,11 +5,12 @@ internal static class EventDay
 {
     public const string Hint = "按实际日期填写，期限据此计算；不填为今天";
 
-    /// <summary>Refuses a day before the one on which it first could happen. The request's field <c>on</c> is marked as past.</summary>
+    /// <summary>Refuses a day earlier than the first on which the event could have happened. The request's field <c>on</c> is marked as a past date.</summary>
     public static Refusal? TooEarly(DateOnly on, DateOnly? first, string since) =>
         first is { } day && on < day ? Refusal.OfField("event-day", "on", $"日期不得早于{since}（{BeijingTime.InChinese(day)}），请核对。") : null;
 
-    /// <summary>Ends a term of the case or side track on the day on which the work was done, which is not before the term began.</summary>
+    /// <summary>Ends a deadline of the case or sub-procedure on the day on which the work was done, which must not be before the deadline began to
+    /// run.</summary>
     public static async Task<Refusal?> DoneOn(this CaseWork work, string key, string result, DateOnly on)
     {
         if (TooEarly(on, (await work.Clocks.Running(work.Audit.ObjectId, key, work.Cancellation))?.StartOn, "期限的起算日") is { } why)

@@ -3,12 +3,12 @@ using Qingjian.Cases.Ordinary.FilingStage;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>What holds whenever the facts of a violation are written down.</summary>
+/// <summary>The rules and steps that apply whenever the facts of a violation are recorded.</summary>
 internal static class Finding
 {
     public static readonly RuleHeading[] Rules = [FilingRules.ActDays, FilingRules.FinedOnce];
 
-    /// <summary>Keeps a violation as it was typed, under the cause that was picked for it, or says why not. Every review begins anew.</summary>
+    /// <summary>Stores a violation as it was typed, under the cause picked for it, or returns a refusal. All reviews must then be repeated.</summary>
     public static async Task<Refusal?> Find(this CaseWork work, CausePicks picks, Violation typed, IPicksCause pick)
     {
         var caseFile = work.Case;

@@ -1,15 +1,15 @@
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>An act on a paper of a case, offered beside the paper where the paper itself allows it.</summary>
+/// <summary>An action on a paper of a case, offered beside the paper where the paper itself allows it.</summary>
 internal abstract class PaperAction<TRequest>(CaseServices services) : CaseAction<TRequest>(services)
 {
-    /// <summary>Whether it is the act for this kind of paper.</summary>
+    /// <summary>Whether this action applies to this kind of paper.</summary>
     protected virtual bool Fits(Paper paper) => true;
 
     /// <summary>What must be true of the paper, whatever is asked.</summary>
     protected abstract Rule<CaseWork>[] PaperRules { get; }
 
-    /// <summary>Does it, or says why not.</summary>
+    /// <summary>Performs the action on the paper, or returns a refusal.</summary>
     protected abstract Task<Refusal?> Execute(CaseWork work, Paper paper, TRequest request);
 
     protected sealed override async Task<bool> IsOffered(CaseWork work) => work.Part is Paper paper && Fits(paper) && await Allowed(work);
@@ -20,7 +20,7 @@ internal abstract class PaperAction<TRequest>(CaseServices services) : CaseActio
     protected sealed override Task<Refusal?> Execute(CaseWork work, TRequest request) => Execute(work, (Paper)work.Part!, request);
 }
 
-/// <summary>Kinds of papers that lead the case on.</summary>
+/// <summary>The kinds of paper that move a case to its next stage.</summary>
 internal static class LeadingPapers
 {
     /// <summary>行政处罚事先告知书, with or without the hearing.</summary>

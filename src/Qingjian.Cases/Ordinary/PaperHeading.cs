@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Parties;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>No notice or decision goes out while it could not say whom it is for, who issues it, or where it is contested (处罚法 art 59).</summary>
+/// <summary>No notice or decision is issued until it can state whom it is for, who issues it, and where it can be contested (处罚法 art 59).</summary>
 internal static class PaperHeading
 {
     /// <summary>The word for the series of numbers that nobody has checked.</summary>
@@ -23,11 +23,11 @@ internal static class PaperHeading
         new("agency-incomplete", AgencyNamed, Article, async it => it.Case.OnTheSpot ? null : await it.Office.Unfit(it.Case.Agency, it.Cancellation)),
     ];
 
-    /// <summary>The rules for an act that issues a notice or decision; none for another.</summary>
+    /// <summary>The rules for an action that issues a notice or decision; none for other actions.</summary>
     public static Rule<CaseWork>[] RulesFor(Type act) =>
         Acts.GetOrAdd(act, type => type.GetCustomAttribute<IssuesAttribute>()?.Codes.Any(Papers.Contains) == true) ? Rules : [];
 
-    /// <summary>What papers say of an agency: the field of its form, its word, and what stands there.</summary>
+    /// <summary>The details of an agency that papers print, each with its form field, its label and its value.</summary>
     public static (string Field, string Word, string? Value)[] Fields(Agency agency) =>
         [
             ("documentPrefix", "文书字头", agency.DocumentPrefix),
@@ -38,7 +38,7 @@ internal static class PaperHeading
             ("bank", "缴款银行", agency.Bank),
         ];
 
-    /// <summary>Those that are empty, and the used numbers while nobody has checked them.</summary>
+    /// <summary>Lists the empty fields, and the used numbers if nobody has checked them yet.</summary>
     public static List<(string Field, string Word)> Lacks(Agency agency, bool numbersChecked) =>
         [
             .. Fields(agency).Where(each => string.IsNullOrWhiteSpace(each.Value)).Select(each => (each.Field, each.Word)),

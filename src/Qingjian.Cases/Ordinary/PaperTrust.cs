@@ -2,11 +2,11 @@ using Qingjian.Cases.Ordinary.Law;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>Keeps papers from resting on rules written from memory, which the legal desk must first confirm, once; and from naming no duty that was
-/// broken.</summary>
+/// <summary>Blocks a paper that relies on rules written from memory, until the legal office has confirmed them once. Also blocks a paper that names no violated
+/// duty.</summary>
 internal sealed class PaperTrust(Rulebook book, CaseLaw law, IRuleConfirmations confirmations, IOrders orders)
 {
-    /// <summary>Before a notice or decision.</summary>
+    /// <summary>The rules to check before a notice or decision.</summary>
     public Rule<Case>[] Rules(CancellationToken ct = default) =>
         [
             new(

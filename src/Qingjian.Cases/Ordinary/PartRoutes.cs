@@ -5,7 +5,7 @@ using Qingjian.Cases.Ordinary.Serving;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>Addresses of the acts on a paper or a piece of evidence of a case: finds the part, the rest is the desk's.</summary>
+/// <summary>Routes of the actions on a paper or a piece of evidence of a case: they find that part and leave the rest to the workflow.</summary>
 internal static class PartRoutes
 {
     public static void Map(RouteGroupBuilder cases)

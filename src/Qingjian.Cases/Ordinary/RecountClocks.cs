@@ -3,14 +3,14 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>Works the running clocks of cases out again, and what their inbox lines tell of them.</summary>
+/// <summary>Recalculates the running deadlines of cases, and the due dates shown in their inbox lines.</summary>
 internal sealed class RecountClocks(MattersDb db, SubProcedureStore procedures) : IRunningDeadlines
 {
     private IQueryable<DeadlineInstance> Running => db.Set<DeadlineInstance>().IgnoreQueryFilters().Where(c => c.DoneOn == null);
 
     public Task<IReadOnlyList<MovedDeadline>> Recount(Rulebook book, string because, CancellationToken ct) => Recount(Running, book, because, ct);
 
-    // All that move are written in one commit, which holds up every other writer on SQLite.
+    // All moved deadlines are written in one commit, which blocks every other writer on SQLite.
     public Task<IReadOnlyList<MovedDeadline>> RecountWaiting(Rulebook book, string because, CancellationToken ct)
     {
         var waiting = Running.Where(c => c.Provisional || c.DueOn == null).Select(c => c.OwnerId);
@@ -22,7 +22,7 @@ internal sealed class RecountClocks(MattersDb db, SubProcedureStore procedures) 
         var today = db.Today;
         var clocks = await running.OrderBy(c => c.Position).ThenBy(c => c.OpenedAt).ToListAsync(ct);
         var moved = new List<(DeadlineInstance Clock, string Was)>();
-        // One that is paused is worked out when it goes on, unless it had run out before the pause.
+        // A paused clock is recalculated when it resumes, unless it had expired before the pause.
         foreach (var clock in clocks.Where(clock => clock.DueOn is not null || clock.Pauses.All(p => p.Until is not null || p.From > clock.NotBefore)))
         {
             var was = clock.Shown;

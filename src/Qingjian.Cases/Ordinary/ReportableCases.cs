@@ -8,8 +8,8 @@ using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>Filed cases for upper platforms. The code of the party is that of its file, where it can still be mended;
-/// an identity number is in no file.</summary>
+/// <summary>Filed cases for reporting to higher-level platforms. The party's credit code comes from its source file, where it can still be corrected; source
+/// files hold no identity numbers.</summary>
 internal sealed class ReportableCases(MattersDb db, ISources sources) : IReportable
 {
     private static readonly Dictionary<string, string> Transfers = new()
@@ -144,7 +144,7 @@ internal sealed class ReportableCases(MattersDb db, ISources sources) : IReporta
     private static string? CodeOf(Case caseFile, SourceEnterprise? source) =>
         caseFile.Party.Kind == PartyKind.Organisation ? source?.CreditCode ?? caseFile.Party.CreditCode : null;
 
-    // Only of a case that was decided here does a missing record mean no.
+    // A missing record means "no" only for a case that was decided in this system.
     private static bool Here(Case caseFile) => caseFile.Decision is not null && caseFile.ImportedOn is null;
 
     private static string Articles(Case caseFile, Func<LawChoice, string> article) =>

@@ -6,15 +6,16 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>送达 (DOC36): records method, receiver and the day of receipt, which starts the clocks of the paper. Notice and decision lead the case on
-/// besides.</summary>
+/// <summary>送达 (DOC36): records method, receiver and the day of receipt, which starts the paper's clocks. Serving a notice or a decision also advances the
+/// case.</summary>
 [Issues("DOC36")]
 internal class ServePaper(CaseServices services, Rulebook book, FileStore files) : PaperAction<ServePaper.Request>(services)
 {
     /// <param name="Receiver">Who took it.</param>
     /// <param name="ReceiverRelation">Relation of a substitute receiver to the party.</param>
     /// <param name="ReceivedOn">Day of receipt; for a public notice the day it was published.</param>
-    /// <param name="ProofFileId">Signed proof, picture of the leaving, postal receipt, record of the electronic arrival, or the notice as it appeared.</param>
+    /// <param name="ProofFileId">The signed receipt, a photo of the paper being left, the postal receipt, the record of electronic arrival, or the published
+    /// notice.</param>
     /// <param name="Through">Number of the letter, or the body that was entrusted or passed it on; empty for other ways.</param>
     internal sealed record Request(
         [FormField("送达方式")] ServiceMethod Method,
@@ -37,7 +38,7 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
         /// <summary>Those who signed the receipt on a phone. No request can set it.</summary>
         internal IReadOnlyList<string>? ServedBy { get; init; }
 
-        /// <summary>The program delivers it itself and knows all the rest. No request can set it.</summary>
+        /// <summary>The program delivers the paper itself and supplies the other details. No request can set this.</summary>
         internal bool ByPortal { get; init; }
     }
 
@@ -74,7 +75,7 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
             ),
         ];
 
-    // What a service that happened outside the program has to show.
+    // Rules for a service that happened outside the program.
     private Rule<CaseRequest<Request>>[] EnteredRules =>
         [
             .. WaysOfService.Rules.Select(rule => rule.For<CaseRequest<Request>>(it => (it.Work, it.Work.Sheet, it.Request))),
@@ -128,7 +129,7 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
         return refused;
     }
 
-    // A service that happened outside the program.
+    // Builds the record of a service that happened outside the program.
     private async Task<Outcome<Service>> Entered(CaseWork work, Paper paper, Request request)
     {
         var through = await WaysOfService.Through(work, paper, request);
@@ -162,11 +163,11 @@ internal class ServePaper(CaseServices services, Rulebook book, FileStore files)
     // The Beijing day on which the party got it.
     private DateOnly Received(Request request) => request.Method == ServiceMethod.PublicNotice ? NoticePeriod(request)!.OpensOn : request.ReceivedOn;
 
-    // A public notice takes effect on the day after its 30th day (ruling U4). Null while the calendar does not reach.
+    // A public notice takes effect on the day after its 30th day (ruling U4). Null if the calendar does not cover that day yet.
     private Deadline? NoticePeriod(Request request) =>
         book.Deadlines.Compute(new DeadlineRequest("service_public_notice", request.ReceivedOn)) is DeadlineAnswer.Known(var notice) ? notice : null;
 
-    /// <summary>What the receipt starts.</summary>
+    /// <summary>Updates the case and starts the clocks that run from receipt of the paper.</summary>
     protected virtual async Task<Refusal?> Follow(CaseWork work, Paper paper, DateOnly received)
     {
         var caseFile = work.Case;

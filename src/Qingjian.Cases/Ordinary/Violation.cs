@@ -6,13 +6,13 @@ using Qingjian.Judgement.Forms;
 
 namespace Qingjian.Cases.Ordinary;
 
-/// <summary>违法行为: one of those for which a case is decided. Each has its own basis and fine; one decision takes them all (办法30 art 55).</summary>
+/// <summary>违法行为: one of the violations on which a case is decided. Each has its own basis and fine; one decision covers them all (办法30 art 55).</summary>
 /// <param name="Number">Its place in the case, from 1.</param>
 /// <param name="CauseCode">V-code of the catalogue, e.g. V003.</param>
 /// <param name="ActFrom">First Beijing day of the act.</param>
-/// <param name="ActTo">Its last; the law is chosen by it.</param>
+/// <param name="ActTo">The last day of the act, which determines the applicable law.</param>
 /// <param name="FoundOn">Beijing day on which it was discovered.</param>
-/// <param name="Harm">Decides how long it may be punished.</param>
+/// <param name="Harm">The harm done, which determines the limitation period.</param>
 internal sealed record Violation(
     int Number,
     string CauseCode,
@@ -28,13 +28,13 @@ internal sealed record Violation(
     public LawChoice? Law { get; init; }
     public FineAssessment? Assessment { get; init; }
 
-    /// <summary>What the party did, as the title of the case says it; null until the first act on a case that was stored without.</summary>
+    /// <summary>What the party did, as worded in the case title; null for a case stored without it, until the next action on that case.</summary>
     public string? Title { get; init; }
 
     /// <summary>The row of its cause that was picked before a basis was chosen.</summary>
     public string? CauseKey { get; init; }
 
-    /// <summary>第二项.</summary>
+    /// <summary>The ordinal in Chinese, such as 第二项.</summary>
     public string Ordinal() => $"第{ChineseNumber.Of(Number)}项";
 
     /// <summary>Its cause in a few words.</summary>
@@ -49,7 +49,7 @@ internal sealed record Violation(
         : CauseKey?.Split('/') is [_, _, var item] ? item
         : Law?.Chosen.Item;
 
-    /// <summary>Its article knows no fine, so there is nothing to weigh.</summary>
+    /// <summary>Whether its article provides no fine, so that no assessment is needed.</summary>
     public bool Unfined() => Law?.Chosen is { FineMin: null, FineMax: null, FineBasis: "" };
 }
 
@@ -69,17 +69,17 @@ internal static class CaseViolations
             .. caseFile.Further.Select(each => each with { Facts = FoundFacts.Of(each.Facts) }),
         ];
 
-    /// <summary>Without those that a penalty pardons.</summary>
+    /// <summary>The violations that the penalty does not pardon.</summary>
     public static IReadOnlyList<Violation> Punished(this Case caseFile, Penalty? penalty) =>
         [.. caseFile.Violations().Where(one => penalty?.PardonOf(one.Number) is null)];
 
-    /// <summary>The one that a request names; the first where it names none.</summary>
+    /// <summary>Finds the violation with the requested number; the first if no number is given.</summary>
     public static Outcome<Violation> Violation(this Case caseFile, int? number) =>
         caseFile.Violations().FirstOrDefault(each => each.Number == (number ?? 1)) is { } found
             ? found
             : Refusal.OfField("no-violation", "violation", "本案没有这一项违法行为，请刷新后再选。");
 
-    /// <summary>Keeps it in the place that its number names.</summary>
+    /// <summary>Stores the violation at the position given by its number.</summary>
     public static void Put(this Case caseFile, Violation one)
     {
         if (one.Number > 1)
@@ -108,16 +108,16 @@ internal static class CaseViolations
             ? caseFile.Title.Insert(caseFile.Party.Name.Length, "涉嫌")
             : caseFile.Title;
 
-    /// <summary>第二项违法行为; nothing where the case has but one.</summary>
+    /// <summary>A label such as 第二项违法行为; empty if the case has only one violation.</summary>
     public static string Which(this Case caseFile, int number) => caseFile.Further.Count == 0 ? "" : $"第{ChineseNumber.Of(number)}项违法行为";
 
-    /// <summary>A sentence that says which violation it is about, where there are several.</summary>
+    /// <summary>Prefixes a sentence with the label of its violation, if the case has several.</summary>
     public static string About(this Case caseFile, int number, string said) => caseFile.Further.Count == 0 ? said : $"{caseFile.Which(number)}：{said}";
 
     /// <summary>Each violation with the words that a message about it begins with.</summary>
     public static IEnumerable<(Violation, string)> EachViolation(this Case caseFile) => caseFile.Violations().Select(one => (one, caseFile.About(one.Number, "")));
 
-    /// <summary>The first refusal that one of the violations meets, saying which.</summary>
+    /// <summary>Runs a check on each violation and returns the first refusal, prefixed with the violation's label.</summary>
     public static Refusal? RefusedForOne(this Case caseFile, Func<Violation, Refusal?> why) =>
         caseFile.Violations()
             .Select(one => why(one) is { } refusal ? refusal with { Message = caseFile.About(one.Number, refusal.Message) } : null)
@@ -127,10 +127,10 @@ internal static class CaseViolations
     /// <summary>The facts of all in one text: （一）…。（二）…。</summary>
     public static string AllFacts(this Case caseFile) => FactsOf(caseFile.Violations());
 
-    /// <summary>The same of some of them.</summary>
+    /// <summary>The facts of the given violations in one text.</summary>
     public static string FactsOf(IReadOnlyList<Violation> some) =>
         some is [var only] ? only.Facts : string.Concat(some.Select((each, at) => $"（{ChineseNumber.Of(at + 1)}）{each.Facts.TrimEnd('。')}。"));
 
-    /// <summary>Something of each, once, joined by ；.</summary>
+    /// <summary>Selects a text from each violation and joins the distinct texts with ；.</summary>
     public static string Joined(this Case caseFile, Func<Violation, string?> said) => string.Join('；', caseFile.Violations().Select(said).OfType<string>().Distinct());
 }

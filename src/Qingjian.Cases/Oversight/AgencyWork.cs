@@ -6,8 +6,8 @@ using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Cases.Oversight;
 
-/// <summary>The work of an agency: the cases and inspections in its area that one of its people did. What lies under a seal is left out for everybody, because
-/// the agency and all who draw again read the list.</summary>
+/// <summary>The work of an agency: the cases and inspections in its area that one of its people handled. Sealed matters are left out for every caller, because
+/// the agency and anyone who repeats the draw can read the list.</summary>
 internal sealed class AgencyWork(MattersDb db, IOfficers officers)
 {
     private readonly Dictionary<string, string?> employers = [];
@@ -69,7 +69,7 @@ internal sealed class AgencyWork(MattersDb db, IOfficers officers)
         return null;
     }
 
-    /// <summary>Lays one before the team, whoever asks: the list was sealed before.</summary>
+    /// <summary>Adds a case or record to the team's samples. Query filters are ignored, because the list was sealed beforehand.</summary>
     public async Task<OversightSample> Take(OversightRound round, OversightSampleKind kind, string id, int place, bool drawn, CancellationToken ct)
     {
         var (number, title, owners, named) = kind == OversightSampleKind.Case ? await OfCase(id, ct) : await OfRecord(id, ct);

@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Oversight;
 
-/// <summary>明确责任人: the agency says who puts it right, how and by when. It cannot move the day that it was given.</summary>
+/// <summary>明确责任人: the agency states who will rectify the finding, how and by when. It cannot extend the deadline that it was given.</summary>
 internal sealed class AssignFinding(IPersonnel personnel) : EntityAction<OversightFinding, AssignFinding.Request>
 {
     internal sealed record Request(

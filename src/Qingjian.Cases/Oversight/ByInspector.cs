@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Oversight;
 
-/// <summary>An act on an oversight by the side that inspects.</summary>
+/// <summary>An action on an oversight by the side that inspects.</summary>
 internal abstract class ByInspector<TRequest> : EntityAction<OversightRound, TRequest>
 {
     public override Task<Refusal?> Guard(OversightRound entity, UnitOfWork work) => Task.FromResult(entity.NotInspecting(work.Caller));

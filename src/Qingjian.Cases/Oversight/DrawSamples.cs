@@ -4,7 +4,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Cases.Oversight;
 
-/// <summary>抽取 as the files of 案卷评查 are drawn.</summary>
+/// <summary>抽取: draws the samples by the same method as the files of 案卷评查.</summary>
 internal sealed class DrawSamples(MattersDb db, AgencyWork agencyWork, SecretBox secrets) : ByInspector<DrawSamples.Request>
 {
     internal sealed record Request(long Version, [FormField("公开随机数", Hint = "照公告录入，各数之间空一格；抽取后不能更改")] string Value) : IRequest;

@@ -1,6 +1,7 @@
 namespace Qingjian.Cases.Oversight;
 
-/// <summary>验收销号, or 撤销 of what was no fault. The oversight counts what is left: of two that end at once, one is the last.</summary>
+/// <summary>Ends a finding: 验收销号, or 撤销 if it was no fault. The oversight counts its open findings, so when two end concurrently, one of them is still seen as
+/// the last.</summary>
 internal sealed class EndFinding(MattersDb db) : EntityAction<OversightFinding, ReasonRequest>
 {
     public override Task<Refusal?> Guard(OversightFinding entity, UnitOfWork work) => Task.FromResult(entity.Partial(work.Caller));

@@ -1,11 +1,11 @@
 namespace Qingjian.Cases.Oversight;
 
-/// <summary>查毕: a member has been through one file.</summary>
+/// <summary>查毕: records that a team member has finished examining one file.</summary>
 internal sealed class ExamineSample(MattersDb db) : ByInspector<ExamineSample.Request>
 {
     internal sealed record Request(long Version, string SampleId, [FormField("查阅情况", Optional = true, MaxLength = 500)] string? Note = null) : IRequest;
 
-    /// <summary>A file of this oversight in which the caller had no hand.</summary>
+    /// <summary>Loads a sample of this oversight, and refuses if the caller was involved in it.</summary>
     public static async Task<Outcome<OversightSample>> Open(MattersDb db, OversightRound round, string id, UnitOfWork work)
     {
         if (await db.Set<OversightSample>().SingleOrDefaultAsync(each => each.Id == id && each.RoundId == round.Id, work.Cancellation) is not { } sample)
@@ -20,7 +20,7 @@ internal sealed class ExamineSample(MattersDb db) : ByInspector<ExamineSample.Re
         if (!(await Open(db, round, request.SampleId, work)).Try(out var sample, out var why))
             return why;
         (sample.ExaminedBy, sample.Note) = (work.Caller.Name, UserInput.Text(request.Note));
-        // Not its number: the case may be sealed later.
+        // The history omits the case number, because the case may be sealed later.
         work.AddHistory($"查毕第{sample.Place + 1}件");
         return null;
     }

@@ -2,7 +2,7 @@ using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Cases.Oversight;
 
-/// <summary>签发稽查意见书: its findings go to the agency; without any the oversight ends.</summary>
+/// <summary>签发稽查意见书: issues the opinion and hands its findings to the agency. Without findings the oversight ends.</summary>
 [Issues("OVERSIGHT-OPINION")]
 internal sealed class IssueOpinion(MattersDb db, IAgencies agencies, IOfficers officers, IPostHolders holders) : ByInspector<EmptyRequest>
 {

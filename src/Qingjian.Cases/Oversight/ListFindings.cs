@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Cases.Oversight;
 
-/// <summary>稽查问题 of all oversights, and how they spread.</summary>
+/// <summary>Lists the 稽查问题 of all oversights, and their distribution by fault and by agency.</summary>
 internal static class ListFindings
 {
     internal sealed record Row(
@@ -99,11 +99,11 @@ internal static class ListFindings
         findings.MapGet("/spread", Count).Requires(Permission.ReadCases).WithSummary("稽查问题的分布");
     }
 
-    /// <summary>The agency owes it, and its day has passed.</summary>
+    /// <summary>Matches findings that the agency has still to rectify and whose deadline has passed.</summary>
     public static Expression<Func<OversightFinding, bool>> Late(DateTimeOffset now) =>
         f => (f.State == OversightFindingState.Open || f.State == OversightFindingState.Mending) && f.DueAt < now;
 
-    /// <summary>What an oversight has noted and not handed over, to be changed; sealed ones too.</summary>
+    /// <summary>The findings that an oversight has noted but not handed over, including sealed ones, tracked for editing.</summary>
     public static IQueryable<OversightFinding> Noted(this MattersDb db, OversightRound round) =>
         db.Set<OversightFinding>().IgnoreQueryFilters().Where(f => f.RoundId == round.Id && f.State == OversightFindingState.Noted).OrderBy(f => f.Place);
 

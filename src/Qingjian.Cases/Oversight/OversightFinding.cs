@@ -48,7 +48,7 @@ internal enum OversightFindingState
     Dropped,
 }
 
-/// <summary>稽查问题: what an agency did wrong, until it is put right.</summary>
+/// <summary>稽查问题: a fault of an agency, tracked until it is rectified.</summary>
 internal sealed class OversightFinding : IStateful<OversightFindingState>, IOverseen
 {
     public required string Id { get; init; }
@@ -57,7 +57,7 @@ internal sealed class OversightFinding : IStateful<OversightFindingState>, IOver
     public long Version { get; set; }
     public required string RoundId { get; init; }
 
-    /// <summary>From 1 within its oversight.</summary>
+    /// <summary>The position within its oversight, counted from 1.</summary>
     public int Place { get; init; }
     public required string Number { get; init; }
     public required string OrganisationId { get; init; }
@@ -65,7 +65,7 @@ internal sealed class OversightFinding : IStateful<OversightFindingState>, IOver
     public required IReadOnlyList<string> Units { get; init; }
     public required string ByDivision { get; init; }
 
-    /// <summary>Ids of the team, and of those who had a hand in the file that it is about.</summary>
+    /// <summary>Ids of the team members. Involved holds the ids of those who worked on the file concerned.</summary>
     public required IReadOnlyList<string> Team { get; init; }
     public required IReadOnlyList<string> Involved { get; init; }
 
@@ -84,7 +84,7 @@ internal sealed class OversightFinding : IStateful<OversightFindingState>, IOver
     /// <summary>The last day that the inspecting side allows.</summary>
     public DateOnly? MendBy { get; set; }
 
-    /// <summary>Its end, or that of an earlier day which the agency set itself.</summary>
+    /// <summary>The end of the allowed last day, or of an earlier day that the agency set itself.</summary>
     public DateTimeOffset? DueAt { get; private set; }
     public string? OwnerId { get; set; }
     public string? OwnerName { get; set; }
@@ -99,7 +99,7 @@ internal sealed class OversightFinding : IStateful<OversightFindingState>, IOver
 
     public void DueOn(DateOnly day) => (DueAt, Reminded) = (BeijingTime.EndOf(day), false);
 
-    /// <summary>Why the caller may not judge it, or null.</summary>
+    /// <summary>Refuses a caller who may not judge this finding; otherwise null.</summary>
     public Refusal? Partial(Caller caller) => this.NotInspecting(caller) ?? (caller.IsAmong(Involved) || caller.Is(OwnerId) ? OversightSides.OwnWork : null);
 
     public InboxSummary DescribeForInbox() =>

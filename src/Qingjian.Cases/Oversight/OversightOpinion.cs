@@ -27,7 +27,7 @@ internal static class OversightOpinion
             head.Sign,
         ];
 
-    // The regulation is written for governments; by its art 42 a department follows it towards its own offices.
+    // The regulation is written for governments; under its art 42 a department also applies it to its own offices.
     private static string Basis(DateOnly day) => day < new DateOnly(2026, 2, 1) ? "" : "依照《行政执法监督条例》第四十二条的规定，";
 
     private static string Looked(IReadOnlyList<OversightSample> examined)

@@ -33,7 +33,7 @@ internal enum OversightState
     Void,
 }
 
-/// <summary>What an oversight and its findings both know: who is looked at, and from where.</summary>
+/// <summary>Shared by an oversight and its findings: which agency is inspected, and from which area.</summary>
 internal interface IOverseen
 {
     /// <summary>Ids of the organisations that make up the agency: a branch has its team and its townships.</summary>
@@ -61,7 +61,7 @@ internal static class OversightSides
     public static Refusal OwnWork => Refusal.OfCaller("oversight-own-work", "您参与过这件的办理，请由稽查组的其他人员办理。");
 }
 
-/// <summary>执法稽查 of one agency, in whose area it lies: from the plan to the last finding that is put right.</summary>
+/// <summary>执法稽查 of one agency, stored in that agency's area. It runs from the plan until the last finding is rectified.</summary>
 internal sealed class OversightRound : IStateful<OversightState>, IOverseen
 {
     public required string Id { get; init; }
@@ -82,19 +82,19 @@ internal sealed class OversightRound : IStateful<OversightState>, IOverseen
     [FormField("稽查事项", MaxLength = 500)]
     public required string Subject { get; init; }
 
-    /// <summary>What narrows the list of a special one.</summary>
+    /// <summary>The keyword that filters the list of a special oversight.</summary>
     public string? Keyword { get; init; }
 
-    /// <summary>Its head first.</summary>
+    /// <summary>The team members, the leader first.</summary>
     public required IReadOnlyList<OversightMember> Team { get; set; }
 
     [FormField("计划完成日期")]
     public DateOnly FinishBy { get; init; }
 
-    /// <summary>Null for a directed one, whose files are named.</summary>
+    /// <summary>Null for a directed oversight, whose files are named rather than drawn.</summary>
     public OversightDraw? Draw { get; set; }
 
-    /// <summary>Findings that were noted, and those of them that have not ended.</summary>
+    /// <summary>The number of findings noted. Unmended counts those that are still open.</summary>
     public int Findings { get; set; }
     public int Unmended { get; set; }
     public string? Opinion { get; set; }
@@ -131,8 +131,8 @@ internal sealed class OversightRound : IStateful<OversightState>, IOverseen
 
 internal sealed record OversightMember(string PersonId, string Name);
 
-/// <summary>The sealed list and what is drawn from it; its text and secret lie in a <see cref="Quality.Scoring.ReviewPool"/>.</summary>
-/// <param name="Cases">On the list, as <paramref name="Inspections"/>.</param>
+/// <summary>The sealed list and the draw from it. The list's text and secret are stored in a <see cref="Quality.Scoring.ReviewPool"/>.</summary>
+/// <param name="Cases">The number of cases on the list; <paramref name="Inspections"/> is the number of inspections.</param>
 /// <param name="Value">The public value, once it is known.</param>
 internal sealed record OversightDraw(
     int Cases,

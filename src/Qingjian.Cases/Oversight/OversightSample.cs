@@ -16,7 +16,7 @@ internal sealed class OversightSample : IDivisionScoped
     public required string Division { get; init; }
     public required string RoundId { get; init; }
 
-    /// <summary>From 0; those that were drawn stand first, in the order drawn.</summary>
+    /// <summary>The position, counted from 0. Drawn samples come first, in the order drawn.</summary>
     public int Place { get; init; }
     public bool Drawn { get; init; }
     public OversightSampleKind Kind { get; init; }
@@ -26,7 +26,7 @@ internal sealed class OversightSample : IDivisionScoped
     public required string Number { get; init; }
     public required string Title { get; init; }
 
-    /// <summary>Ids of everybody who had a hand in it.</summary>
+    /// <summary>Ids of everybody who worked on the case or record.</summary>
     public required IReadOnlyList<string> Involved { get; init; }
 
     /// <summary>Name of who examined it; null until then.</summary>

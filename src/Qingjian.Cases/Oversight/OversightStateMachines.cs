@@ -4,7 +4,8 @@ using Round = Qingjian.Cases.Oversight.OversightState;
 
 namespace Qingjian.Cases.Oversight;
 
-/// <summary>The acts on an oversight and on each of its findings. Whoever reads cases may serve on a team; the acts ask whether he does.</summary>
+/// <summary>The actions on an oversight and on each of its findings. Whoever reads cases may serve on a team; the actions check whether the caller
+/// does.</summary>
 internal static class OversightStateMachines
 {
     public static readonly StateMachine<OversightRound, Round> OfRound = new StateMachine<OversightRound, Round>("oversight", "执法稽查")

@@ -71,7 +71,7 @@ internal static class PlanOversight
         };
         if ((await joining.Add(round, request.MemberId, ct) ?? await Seal(round, request, db, agencyWork, secrets, ct)) is { } refused)
             return refused;
-        // Last: whoever else wants a number waits from here on.
+        // The number is taken last, because from here on every other request for a number has to wait.
         round.Number = $"稽查〔{today.Year}〕{await db.NextNumber("oversight", caller.DivisionCode, today.Year, ct)}号";
         var work = workflow.BeginCreate(round, "plan", $"制定计划：{round.Kind.InChinese()}", ct);
         if (round.Draw is { } draw)
@@ -82,13 +82,13 @@ internal static class PlanOversight
         return new Planned(round.Id);
     }
 
-    /// <summary>A bureau or branch answers for the organisations of its own place; any other for itself.</summary>
+    /// <summary>A bureau or branch comprises all organisations in its area; any other organisation only itself.</summary>
     public static List<string> UnitsOf(OrganisationCard agency, IEnumerable<OrganisationCard> all) =>
         agency.Kind is OrganisationKind.Bureau or OrganisationKind.Branch
             ? [.. all.Where(card => card.Division.StartsWith(agency.Division, StringComparison.Ordinal)).Select(card => card.Id)]
             : [agency.Id];
 
-    /// <summary>Why findings would lie before nobody of an agency, or null.</summary>
+    /// <summary>Refuses if the agency has no head to receive findings; otherwise null.</summary>
     public static async Task<Refusal?> Headless(IPostHolders holders, IEnumerable<string> units, string name, CancellationToken ct) =>
         (await holders.Staffed(Permission.DispatchTasks, ct)).Overlaps(units)
             ? null

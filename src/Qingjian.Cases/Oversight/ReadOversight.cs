@@ -4,13 +4,13 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Cases.Oversight;
 
-/// <summary>What the page of an oversight reads beside its row.</summary>
+/// <summary>The data that the page of an oversight reads in addition to its row.</summary>
 internal static class ReadOversight
 {
     /// <param name="Examines">The caller may examine now.</param>
     internal sealed record Papers(long Version, bool Examines, IReadOnlyList<Sample> Samples, IReadOnlyList<ListFindings.Row> Findings);
 
-    /// <param name="Own">The caller had a hand in it.</param>
+    /// <param name="Own">The caller worked on this file.</param>
     internal sealed record Sample(
         string Id,
         OversightSampleKind Kind,
@@ -24,7 +24,7 @@ internal static class ReadOversight
     );
 
     /// <param name="Agencies">Those that the caller may inspect.</param>
-    /// <param name="People">Of his area.</param>
+    /// <param name="People">The people in the caller's area.</param>
     internal sealed record Choices(IReadOnlyList<Unit> Agencies, IReadOnlyList<Colleague> People);
 
     internal sealed record Unit(string Id, string Name);
@@ -70,7 +70,7 @@ internal static class ReadOversight
             new(s.Id, s.Kind, $"/{AgencyWork.ClassOf(s.Kind)}s/{s.ObjectId}", s.Number, s.Title, s.Drawn, db.Caller.IsAmong(s.Involved), s.ExaminedBy, s.Note);
     }
 
-    // The picks are those that lie before the team, not what the method would give: that is what a reader compares them with.
+    // The file lists the samples that the team really received, not recalculated ones, so that a reader can compare them with the method's result.
     private static async Task<Outcome<FileContentHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken ct)
     {
         if (await db.Set<OversightRound>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { Draw: { Value: { } value } draw } round)

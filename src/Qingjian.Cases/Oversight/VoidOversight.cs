@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Oversight;
 
-/// <summary>撤销 before an opinion went out; what was noted falls with it.</summary>
+/// <summary>撤销: voids an oversight before its opinion is issued, together with its noted findings.</summary>
 internal sealed class VoidOversight(MattersDb db) : ByInspector<ReasonRequest>
 {
     protected override async Task<Refusal?> Change(OversightRound round, ReasonRequest request, UnitOfWork work)

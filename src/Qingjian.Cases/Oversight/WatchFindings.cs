@@ -2,7 +2,7 @@ using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Cases.Oversight;
 
-/// <summary>Reminds once of each day that a finding has missed.</summary>
+/// <summary>Sends one reminder for each deadline that a finding has missed.</summary>
 [Job("稽查整改逾期催办")]
 internal sealed class WatchFindings(MattersDb db, Workflow<OversightFinding> workflow) : IRecurringJob
 {
@@ -13,7 +13,7 @@ internal sealed class WatchFindings(MattersDb db, Workflow<OversightFinding> wor
     }
 }
 
-/// <summary>The reminder: a line on the time line, and a message to those who subscribed.</summary>
+/// <summary>The reminder: a history entry, and a message to those who subscribed.</summary>
 internal sealed class RemindOfFinding : EntityAction<OversightFinding, EmptyRequest>
 {
     public const string Notice = "oversight.late";

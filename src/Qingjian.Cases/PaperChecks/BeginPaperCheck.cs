@@ -3,7 +3,7 @@ using Qingjian.Judgement.Proofreading;
 
 namespace Qingjian.Cases.PaperChecks;
 
-/// <summary>Reads an uploaded or pasted paper, checks it and keeps the result.</summary>
+/// <summary>Reads an uploaded or pasted paper, checks it and stores the result.</summary>
 internal sealed class BeginPaperCheck(MattersDb db, SecondReader reader, LiveSignals live)
 {
     public const int MaxInBatch = 500;
@@ -58,7 +58,7 @@ internal sealed class BeginPaperCheck(MattersDb db, SecondReader reader, LiveSig
         return new Begun(check.Id, check.Unread);
     }
 
-    // Findings point into the text by position, so it must come back from the store sign for sign. Word joiners only steer the breaking of lines.
+    // Findings refer to the text by position, so the database must return it character for character. Word joiners only control line breaking.
     private static string Storable(string text) =>
         XmlText.Of(string.Concat(text.ReplaceLineEndings("\n").Where(sign => sign is not ('\u2060' or '\u200B' or '\uFEFF')))).Trim('\n');
 }

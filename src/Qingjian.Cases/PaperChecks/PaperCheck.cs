@@ -8,7 +8,7 @@ namespace Qingjian.Cases.PaperChecks;
 /// <param name="Confirmed">False where he rejected it.</param>
 internal sealed record FindingReview(int Finding, bool Confirmed, string? Note, string ByName, DateTimeOffset At);
 
-/// <summary>One paper that was handed in to be checked. Its text is kept, and its file is not.</summary>
+/// <summary>One paper that was submitted for checking. Its text is stored, but its file is not.</summary>
 internal sealed class PaperCheck : IDivisionScoped, IVersioned
 {
     public const string Type = "paper-check";
@@ -49,7 +49,7 @@ internal sealed class PaperCheck : IDivisionScoped, IVersioned
     public string Summary { get; private set; } = "";
     public string NotChecked { get; private set; } = "";
 
-    /// <summary>Those that the caller may open: his own, and all of his area if he reviews or decides cases.</summary>
+    /// <summary>The checks that the caller may open: his own, and all in his area if he reviews or decides cases.</summary>
     public static IQueryable<PaperCheck> Open(MattersDb db)
     {
         string[] own = [db.Caller.PersonId, db.Caller.FirstPersonId];
@@ -57,7 +57,7 @@ internal sealed class PaperCheck : IDivisionScoped, IVersioned
         return db.Caller.May(Permission.ScoreFiles) || db.Caller.May(Permission.DecideCases) ? all : all.Where(check => own.Contains(check.UploaderId));
     }
 
-    /// <summary>Takes a new report. What was said of a finding stands only where the report has the very same finding again.</summary>
+    /// <summary>Stores a new report. A review is retained only if the new report contains exactly the same finding.</summary>
     public void Take(PaperReading reading, PaperReport report)
     {
         var said = Reviews.Select(review => (Review: review, Was: Report!.Findings[review.Finding - 1])).ToList();
@@ -77,7 +77,7 @@ internal sealed class PaperCheck : IDivisionScoped, IVersioned
         Count();
     }
 
-    /// <summary>Takes what a person says of a finding; null opens it again.</summary>
+    /// <summary>Stores a person's review of a finding; null makes the finding unreviewed again.</summary>
     public void Review(int finding, FindingReview? review)
     {
         Reviews = [.. Reviews.Where(each => each.Finding != finding).Append(review).OfType<FindingReview>().OrderBy(each => each.Finding)];

@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.PaperChecks;
 
-/// <summary>Deletes a check with its text, or all checks of a batch. The audit trail keeps who did so.</summary>
+/// <summary>Deletes a check with its text, or all checks of a batch. The audit log records who did so.</summary>
 internal static class RemovePaperCheck
 {
     internal sealed record OfBatch([FormField("批次", MaxLength = 80)] string Batch);

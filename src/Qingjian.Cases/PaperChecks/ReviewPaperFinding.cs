@@ -1,10 +1,10 @@
 namespace Qingjian.Cases.PaperChecks;
 
-/// <summary>A person confirms a finding, rejects it, or takes that back.</summary>
+/// <summary>A person confirms a finding, rejects it, or withdraws that review.</summary>
 internal static class ReviewPaperFinding
 {
     /// <param name="Finding">Its number, from 1.</param>
-    /// <param name="Confirmed">Null opens it again.</param>
+    /// <param name="Confirmed">Null makes the finding unreviewed again.</param>
     internal sealed record Request(long Version, int Finding, bool? Confirmed, [FormField("说明", MaxLength = 300, Optional = true)] string? Note = null);
 
     public static async Task<Outcome<ReadPaperCheck.View>> Handle(

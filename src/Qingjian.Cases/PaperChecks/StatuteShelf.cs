@@ -5,7 +5,7 @@ using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.PaperChecks;
 
-/// <summary>Answers the second reader from the statutes that are shipped or that the bureau has loaded.</summary>
+/// <summary>Supplies the paper checker with the statutes that are shipped or that the bureau has loaded.</summary>
 internal sealed partial class StatuteShelf(Statutes statutes) : IStatuteShelf
 {
     [GeneratedRegex("《([^《》]+)》")]
@@ -42,7 +42,7 @@ internal sealed partial class StatuteShelf(Statutes statutes) : IStatuteShelf
         if (text.Article(place.Article) is not { } article)
             return text.Whole || place.Article > Last(text)?.Number ? false : null;
         var paragraphs = StatuteParagraph.Of(article);
-        // An item that is cited without its paragraph may lie in any.
+        // An item cited without its paragraph may be in any paragraph.
         return place is { Paragraph: null, Item: { } item } ? paragraphs.Any(each => each.Items.Count >= item) : Passage.Of(place, text, article) is not null;
     }
 

@@ -17,16 +17,16 @@ internal interface IRemedyNotice : IRequest
     string? LateReason { get; }
 }
 
-/// <summary>A review or suit begins: the late fee stands still from the day of the application, and the time to answer runs.</summary>
+/// <summary>Begins a review or suit: the late fee is suspended from the day of the application, and the time to answer starts.</summary>
 internal abstract class BeginRemedy<TRequest>(CaseServices services, Debts debts, FileStore files) : CaseAction<TRequest>(services)
     where TRequest : IRemedyNotice
 {
     protected abstract RemedyKind Kind { get; }
 
-    // Whether it is admitted is for the review body or court to say, however long ago the file was closed.
+    // The review body or court decides on admission, however long ago the case file was closed.
     protected sealed override bool AfterArchive => true;
 
-    /// <summary>Last day to seek it, null while it is not known, and the article that says so.</summary>
+    /// <summary>The last day to apply for this remedy (null while unknown), and the article that sets it.</summary>
     protected abstract (DateOnly? Day, string Article) LastDay(Case caseFile, IReadOnlyList<DeadlineInstance> clocks);
 
     protected virtual bool Simplified(TRequest request) => false;

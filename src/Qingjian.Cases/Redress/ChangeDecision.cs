@@ -69,7 +69,7 @@ internal sealed class ChangeDecision(CaseServices services, Undoing undoing) : C
         return null;
     }
 
-    // The least fine of the law, where the new one lies below it.
+    // The statutory minimum fine, if the new fine is below it; otherwise null.
     private static Money? Undercut(Case caseFile, Request request) =>
         Least(caseFile, caseFile.Decision!.Penalty, dropped: request.Fine == Money.Zero) is var min
         && request.Fine < min

@@ -60,7 +60,8 @@ internal sealed class ConcludeRemedy(CaseServices services, Debts debts, FileSto
             ? Refusal.OfField("not-changed", "fine", "只有结果是变更的才填写变更后的数额。")
         : null;
 
-    // A judgment is entered once it is final. Against a review that leaves a penalty standing, the party's time to sue begins (行政诉讼法 art 45).
+    // Returns the day on which the result is final. A judgment is entered only once it is final. After a review that leaves a penalty standing, this starts the
+    // party's time to sue (行政诉讼法 art 45).
     private static async Task<DateOnly> FinalOn(Remedy procedure, DateOnly on, CaseWork work)
     {
         if (procedure is not { Kind: RemedyKind.Review, Outcome: RemedyOutcome.Upheld or RemedyOutcome.Changed or RemedyOutcome.HeldUnlawful })

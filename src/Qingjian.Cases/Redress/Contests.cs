@@ -3,10 +3,10 @@ using Qingjian.Cases.Ordinary.Accounts;
 
 namespace Qingjian.Cases.Redress;
 
-/// <summary>How a review or suit tells the execution of its case.</summary>
+/// <summary>Records the progress of a review or suit in the execution of its case.</summary>
 internal static class Contests
 {
-    /// <summary>Changes what the case knows of it; nothing where its decision has gone meanwhile.</summary>
+    /// <summary>Updates the case's entry for the review or suit; does nothing if the decision has been removed meanwhile.</summary>
     public static void Note(this Case caseFile, Remedy procedure, Func<Contest, Contest> change)
     {
         if (caseFile.Execution is { } execution)

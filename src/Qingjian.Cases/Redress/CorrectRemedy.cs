@@ -4,18 +4,19 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Redress;
 
-/// <summary>Slips in a review or suit. The time to answer, the days without a late fee and the times to sue and to ask the court follow its days.</summary>
+/// <summary>Corrects entry mistakes in a review or suit. The time to answer, the days without a late fee and the times to sue and to apply to the court follow
+/// its dates.</summary>
 internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook book)
 {
     private const string Withdrawn = "outcome.withdrawn";
 
-    /// <summary>It ended without a look at the decision.</summary>
+    /// <summary>Whether the review or suit ended without an examination of the decision.</summary>
     public static bool Unheard(RemedyOutcome? outcome) => outcome is RemedyOutcome.Withdrawn or RemedyOutcome.Inadmissible;
 
-    /// <summary>It ended and left the decision as it was.</summary>
+    /// <summary>Whether the review or suit ended and left the decision unchanged.</summary>
     public static bool LeftStanding(Remedy procedure) => procedure.Outcome == RemedyOutcome.Upheld || Unheard(procedure.Outcome);
 
-    /// <summary>A wrong result is taken back, and the right one is entered as any other.</summary>
+    /// <summary>A wrong result is withdrawn, and the right result is then entered in the usual way.</summary>
     public static IEnumerable<CorrectedPart> Parts(Remedy procedure) =>
         procedure.Outcome is { } outcome ? [new(Withdrawn, $"结果“{outcome.InChinese()}”", "撤回，重新登记", false)] : [];
 
@@ -123,7 +124,7 @@ internal sealed class CorrectRemedy(CaseServices services, Debts debts, Rulebook
         services.Db.Entry(clock).Property(each => each.StartOn).CurrentValue = from;
         if (Clocks.Recount(clock, book, correction.Work.Today, "更正起算的日期") is { } why)
             return why;
-        // Whether it was done late is said anew.
+        // Ends the clock again, so that its lateness is recalculated.
         if (clock is { DoneOn: { } done, Result: { } result })
             clock.End(done, result.Split('（')[0], correction.Work.Now);
         correction.NoteConsequence(clock.Name, $"期限改为{clock.Shown}");

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Redress;
 
-/// <summary>The application no longer waits for the bureau, and its times end.</summary>
+/// <summary>Ends the bureau's handling of a review application, and stops its clocks.</summary>
 internal abstract class EndReviewApplication<TRequest>(CaseServices services) : SubProcedureAction<ReviewApplication, TRequest>(services)
 {
     protected static async Task<Refusal?> End(ReviewApplication procedure, CaseWork work, string result, DateOnly on)
@@ -15,7 +15,7 @@ internal abstract class EndReviewApplication<TRequest>(CaseServices services) : 
     }
 }
 
-/// <summary>转送复议机关 (行政复议法 art 32): the bureau holds to its decision.</summary>
+/// <summary>转送复议机关 (行政复议法 art 32): forwards the application to the review body, because the bureau maintains its decision.</summary>
 [Issues("REVIEW-FORWARD")]
 internal sealed class PassReviewOn(CaseServices services) : EndReviewApplication<PassReviewOn.Request>(services)
 {

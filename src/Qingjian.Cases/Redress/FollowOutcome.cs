@@ -3,13 +3,13 @@ using Qingjian.Cases.Ordinary.Accounts;
 
 namespace Qingjian.Cases.Redress;
 
-/// <summary>The case follows what a review body or court made of its decision (行政复议法 art 77, 行政诉讼法 art 94).</summary>
+/// <summary>Applies to the case what a review body or court ruled on its decision (行政复议法 art 77, 行政诉讼法 art 94).</summary>
 [Issues("AMEND-PAY")]
 internal sealed class FollowOutcome(CaseServices services, Undoing undoing) : CaseAction<FollowOutcome.Told>(services)
 {
     /// <param name="Remedy">With its outcome.</param>
     /// <param name="Fine">For a change: the new fine in yuan; null keeps it.</param>
-    /// <param name="Confiscated">The same for confiscated gains.</param>
+    /// <param name="Confiscated">For a change: the new confiscated gains; null leaves them unchanged.</param>
     internal sealed record Told(Remedy Remedy, Money? Fine, Money? Confiscated);
 
     protected override bool AfterArchive => true;
@@ -60,9 +60,9 @@ internal sealed class FollowOutcome(CaseServices services, Undoing undoing) : Ca
     }
 }
 
-/// <summary>Lets a penalty on the spot follow as a case does.</summary>
+/// <summary>Applies the outcome of a review or suit to an on-the-spot penalty, as is done for a case.</summary>
 internal interface IFollowsOnTheSpot
 {
-    /// <summary>Moves the penalty for which the case of the work stands in; says why not.</summary>
+    /// <summary>Updates the on-the-spot penalty that the work's stand-in case represents, or returns a refusal.</summary>
     Task<Refusal?> Follow(CaseWork work, FollowOutcome.Told told);
 }

@@ -60,7 +60,7 @@ internal sealed class ReceiveReview(CaseServices services) : CaseAction<ReceiveR
     }
 }
 
-/// <summary>The bureau's times to pass it on and to correct begin (行政复议法 art 32, its 实施条例 art 38).</summary>
+/// <summary>Starts the bureau's deadlines to forward the application and to correct its decision (行政复议法 art 32, its 实施条例 art 38).</summary>
 internal sealed class AwaitPassingOn(CaseServices services) : SubProcedureAction<ReviewApplication, EmptyRequest>(services)
 {
     protected override async Task<Refusal?> Execute(ReviewApplication procedure, EmptyRequest request, CaseWork work)

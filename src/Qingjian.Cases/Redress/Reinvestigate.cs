@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Redress;
 /// <summary>重新调查 after a revocation: report, review, notice and hearing are gone through anew. Their earlier papers stay on the file.</summary>
 internal sealed class Reinvestigate(CaseServices services) : CaseAction<ReasonRequest>(services)
 {
-    /// <summary>Begins it, with a new time to decide from a Beijing day.</summary>
+    /// <summary>Begins the new investigation, with a new decision deadline counted from the given Beijing day.</summary>
     public static Task Begin(CaseWork work, DateOnly from)
     {
         var caseFile = work.Case;

@@ -23,7 +23,7 @@ internal sealed class Remedy : SubProcedure, IStateful<RemedyState>
     [FormField("复议机关或法院", MaxLength = 100, Picker = Picker.Unit)]
     public required string Body { get; set; }
 
-    /// <summary>案号 there.</summary>
+    /// <summary>The 案号 at the review body or court.</summary>
     [FormField("案号", MaxLength = 60)]
     public required string Number { get; set; }
 
@@ -41,7 +41,7 @@ internal sealed class Remedy : SubProcedure, IStateful<RemedyState>
     /// <summary>A review by the summary procedure, which leaves less time to answer (行政复议法 art 54).</summary>
     public bool Simplified { get; init; }
 
-    /// <summary>Why it was admitted after its time; null where it came in time.</summary>
+    /// <summary>Why the application was admitted after its deadline; null if it came in time.</summary>
     public string? LateReason { get; init; }
     public List<string> FileIds { get; set; } = [];
 
@@ -68,7 +68,7 @@ internal sealed class Remedy : SubProcedure, IStateful<RemedyState>
         : Simplified ? "review_answer_summary"
         : "review_answer";
 
-    /// <summary>Its outcome as papers tell it.</summary>
+    /// <summary>The outcome as papers word it.</summary>
     public string Result() =>
         $"经{Body}审理，"
         + (Outcome, Kind) switch
@@ -141,7 +141,7 @@ internal enum RemedyOutcome
     [Label("撤回申请（撤诉）")]
     Withdrawn,
 
-    /// <summary>Thrown out without a look at the decision.</summary>
+    /// <summary>Dismissed without an examination of the decision.</summary>
     [Label("驳回申请（驳回起诉）")]
     Inadmissible,
 }

@@ -5,7 +5,7 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Redress;
 
-/// <summary>A result that was entered wrongly is taken back. All is as before it, and the right one can be entered.</summary>
+/// <summary>Withdraws a wrongly entered result. Everything returns to its earlier state, and the right result can be entered.</summary>
 internal sealed class ReopenRemedy(CaseServices services, Debts debts) : SubProcedureAction<Remedy, EmptyRequest>(services)
 {
     protected override async Task<Refusal?> Execute(Remedy procedure, EmptyRequest request, CaseWork work)

@@ -6,14 +6,14 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Cases.Redress;
 
-/// <summary>The result that the case followed last was entered wrongly: its decision, money, clocks and state are as before it.</summary>
+/// <summary>Reverts the last review or suit result that was applied to the case by mistake, restoring its decision, money, clocks and state.</summary>
 internal sealed class RestoreDecision(CaseServices services, Debts debts) : CaseAction<EmptyRequest>(services)
 {
     private const string Slip = "复议、诉讼的结果登记有误";
 
     protected override bool AfterArchive => true;
 
-    /// <summary>What keeps the case from going back to before the result of a review or suit; null where nothing does.</summary>
+    /// <summary>Says what prevents the case from returning to its state before the result of a review or suit; null if nothing does.</summary>
     public static string? Obstacle(Remedy procedure, Case caseFile)
     {
         if (caseFile.OnTheSpot)

@@ -2,7 +2,8 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Redress;
 
-/// <summary>After a correction the case stands where its money stands. A closing that took the debt for paid falls; its paper stays on the file.</summary>
+/// <summary>After a correction, sets the case's state from its payments. A closing that assumed the debt was paid is cancelled; its paper stays in the
+/// file.</summary>
 internal sealed class ResumeExecution : EntityAction<Case, EmptyRequest>
 {
     /// <summary>How far the execution has come.</summary>

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Redress;
 /// once the review body admits it, it is a <see cref="Remedy"/>.</summary>
 internal sealed class ReviewApplication : SubProcedure, IStateful<ReviewApplicationState>
 {
-    /// <summary>Keys of the times to pass it on and to correct, in <c>law/deadlines</c>.</summary>
+    /// <summary>Keys of the deadlines to forward the application and to correct the decision, in <c>law/deadlines</c>.</summary>
     public static readonly string[] Limits = ["review_forward", "review_self_correct"];
 
     public ReviewApplicationState State { get; set; }

@@ -8,7 +8,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Cases.Redress;
 
-/// <summary>What happens to a case whose decision no longer stands, whoever said so. The decision stays on file in <see cref="Case.Undone"/>.</summary>
+/// <summary>Updates a case whose decision no longer stands, whoever undid it. The decision stays on file in <see cref="Case.Undone"/>.</summary>
 internal sealed class Undoing(Debts debts)
 {
     private static readonly string[] ClocksOfDecision =
@@ -25,7 +25,7 @@ internal sealed class Undoing(Debts debts)
 
     private static readonly string[] PapersOfDecision = ["DOC25", "DOC28", "AMEND", "AMEND-PAY", "DOC38", "DOC39"];
 
-    /// <summary>The penalty with other amounts, or why it cannot be changed so; null keeps an amount, nought drops it.</summary>
+    /// <summary>Returns the penalty with reduced amounts, or a refusal. Null leaves an amount unchanged; zero removes it.</summary>
     public static Outcome<Penalty> Lighter(Decision decision, Money? fine, Money? confiscated)
     {
         var was = decision.Penalty;
@@ -44,7 +44,7 @@ internal sealed class Undoing(Debts debts)
         var other = was.Other.Where(kind => kind != PenaltyKinds.Confiscation || taken > Money.Zero || was.Confiscated is null).ToList();
         if (fined + taken == Money.Zero && !was.Warning && other.Count == 0)
             return Refusal.OfField("nothing-left", "fine", "变更后不再有任何处罚的，请按撤销办理。");
-        // A change names the sum; what of it falls on each of several violations is known only where one alone was fined.
+        // A change states only the total. The share of each violation is known only if just one of them was fined.
         var alone = was.Parts?.Count(part => part.Fine is not null) == 1 && fined > Money.Zero;
         var parts =
             fined == (was.Fine ?? Money.Zero)
@@ -62,14 +62,14 @@ internal sealed class Undoing(Debts debts)
     /// <summary>Yuan that the party has paid under the decision that stands.</summary>
     public async Task<Money> Paid(CaseWork work) => (await debts.Book(work.Case, work.Cancellation)).On(work.Today).Paid;
 
-    /// <summary>It stays in force and is still owed; only its publication goes.</summary>
+    /// <summary>Records a decision as unlawful. It stays in force and is still owed; only its publication is withdrawn.</summary>
     public async Task HoldUnlawful(CaseWork work, UndoneDecision undone)
     {
         await Keep(work, undone);
         await debts.Settle(work);
     }
 
-    /// <summary>Nothing is owed any more, and what was paid is to be given back.</summary>
+    /// <summary>Revokes the decision. Nothing is owed any more, and payments are to be refunded.</summary>
     public async Task Revoke(CaseWork work, UndoneDecision undone)
     {
         var caseFile = work.Case;
@@ -80,20 +80,20 @@ internal sealed class Undoing(Debts debts)
         await debts.Settle(work);
     }
 
-    /// <summary>The paper takes the place of the decision. What was paid counts for the new amounts, the late fee so far falls away.</summary>
+    /// <summary>Replaces the decision with the given paper. Earlier payments count towards the new amounts, and the accrued late fee is dropped.</summary>
     public async Task Change(CaseWork work, UndoneDecision undone, Penalty penalty, Paper paper)
     {
         var (caseFile, paid) = (work.Case, await Paid(work));
         var (fine, confiscated) = (penalty.Fine ?? Money.Zero, penalty.Confiscated ?? Money.Zero);
         var former = await End(work, undone, fine + confiscated);
         var credit = Money.Min(paid, fine + confiscated);
-        // What was paid in as confiscated stays that; only what one kind no longer needs goes to the other.
+        // Money paid as confiscated gains stays in that category; only the excess of one category moves to the other.
         var taken = Money.Max(credit - fine, Money.Min(Money.Min(confiscated, credit), former?.Payments.Sum(each => each.Confiscated) ?? Money.Zero));
         Payment[] credited =
             credit > Money.Zero
                 ? [new(former!.EndedOn!.Value, credit - taken, Money.Zero, $"{undone.Decision.Number}已缴", "抵缴", work.Caller.Name) { Confiscated = taken }]
                 : [];
-        // The agency's own change can be contested afresh; what a review body or court decided, only within their time.
+        // The agency's own change can be contested afresh; a change by a review body or court only within the existing time limit.
         caseFile.Execution = new(credited) { Contests = [.. (caseFile.Execution?.Contests ?? []).Where(each => undone.By != UndoneBy.Agency || each.Until is null)] };
         await work.Decide(new(penalty, false, undone.Reason, paper.Number!, paper.Id, work.Today, work.Caller.Name, work.Now));
         await debts.Settle(work);
@@ -123,7 +123,7 @@ internal sealed class Undoing(Debts debts)
         var account = await debts.Account(caseFile, work.Cancellation);
         if (account is not null)
         {
-            // Money may have moved before the agency heard of it: the account ends with the last that did.
+            // Payments or refunds may have been made before the agency learnt of the result, so the account ends on the last such day.
             var last = account.Payments.Select(each => each.On).Concat(caseFile.Refunds.Select(each => each.On)).Concat([account.From, undone.On]).Max();
             account = account with { EndedOn = last, Remains = remains };
         }

@@ -2,9 +2,9 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.SpotPenalties;
 
-/// <summary>An act of cases, taken on a penalty on the spot: its guards, papers and clocks are those of the act, asked of the stand-in.</summary>
-/// <typeparam name="TRequest">What is asked here.</typeparam>
-/// <typeparam name="TCaseRequest">What the act of cases asks.</typeparam>
+/// <summary>A case action run on a penalty on the spot: guards, papers and deadlines are those of the case action, applied to the stand-in case.</summary>
+/// <typeparam name="TRequest">The request of the on-the-spot action.</typeparam>
+/// <typeparam name="TCaseRequest">The request of the case action.</typeparam>
 internal abstract class AsOnCase<TRequest, TCaseRequest>(SpotCases cases, CaseAction<TCaseRequest> act) : EntityAction<SpotPenalty, TRequest>
 {
     public override async Task<bool> IsOffered(SpotPenalty entity, UnitOfWork work) => await cases.Of(entity, work.Cancellation) is { } caseFile && await act.IsOffered(caseFile, work);
@@ -24,7 +24,7 @@ internal abstract class AsOnCase<TRequest, TCaseRequest>(SpotCases cases, CaseAc
     protected abstract TCaseRequest Asked(TRequest request);
 }
 
-/// <summary>The same where both ask alike.</summary>
+/// <summary>The variant for actions whose request is that of the case action.</summary>
 internal abstract class AsOnCase<TRequest>(SpotCases cases, CaseAction<TRequest> act) : AsOnCase<TRequest, TRequest>(cases, act)
 {
     protected sealed override TRequest Asked(TRequest request) => request;

@@ -25,7 +25,7 @@ internal sealed class CloseSpotPenalty(Clocks clocks, MattersDb db, Approvals ap
             : null
         );
 
-    /// <summary>What the clues came from ends with the penalty: their visit, and their supervision orders.</summary>
+    /// <summary>Ends the origins of the penalty's clues: their visit and their supervision orders.</summary>
     public static async Task<Refusal?> EndOrigin(MattersDb db, SpotPenalty spot, string result, bool stands, UnitOfWork work)
     {
         var clue = await db.Clues.IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == spot.ClueId, work.Cancellation);

@@ -12,7 +12,7 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Cases.SpotPenalties;
 
-/// <summary>当场处罚 (DOC27): every step of 办法30 art 68 in one act, begun from a clue with what its sealed record says.</summary>
+/// <summary>当场处罚 (DOC27): every step of 办法30 art 68 in one action, begun from a clue with what its sealed record says.</summary>
 [Issues("DOC27", "SPOT-RECORD")]
 internal sealed class DecideOnSpot(
     MattersDb db,
@@ -38,7 +38,7 @@ internal sealed class DecideOnSpot(
     /// <param name="CertificatesShown">Both showed their certificates.</param>
     /// <param name="RightsTold">Facts, penalty, basis and the right to state its case were told.</param>
     /// <param name="Statement">What the party said, or that it has nothing to say.</param>
-    /// <param name="Finding">What was made of it.</param>
+    /// <param name="Finding">The officers' conclusion on the statement.</param>
     /// <param name="Receiver">Who was handed the decision.</param>
     /// <param name="RefusedToSign">He would not sign for it.</param>
     /// <param name="Fine">Yuan.</param>
@@ -72,7 +72,7 @@ internal sealed class DecideOnSpot(
         /// <summary>Last Beijing day of the act, which chooses the law; null takes the clue's.</summary>
         public DateOnly? ActTo { get; init; }
 
-        /// <summary>Why it is not the act for which the party is fined in another case or penalty.</summary>
+        /// <summary>Why this act differs from one for which the party is fined in another case or penalty.</summary>
         [FormField(OneFine.Label, MaxLength = 500, Optional = true)]
         public string? AnotherAct { get; init; }
     }
@@ -84,11 +84,11 @@ internal sealed class DecideOnSpot(
     internal sealed record CashTaken(CashGround Ground, string ReceiptNo, string? Note = null, DateOnly? LandsOn = null);
 
     /// <param name="Clue">What the clue and its record say.</param>
-    /// <param name="Limits">Of today.</param>
-    /// <param name="Bases">Those of the catalogue whose range reaches down to a fine on the spot.</param>
+    /// <param name="Limits">The limits of the summary procedure in force today.</param>
+    /// <param name="Bases">The catalogue's bases whose minimum fine is within the on-the-spot limit.</param>
     /// <param name="Colleagues">Who may be the second officer.</param>
-    /// <param name="PenaltyId">The penalty on the spot that the clue has had; null before.</param>
-    /// <param name="TooLate">Why the time for it has passed; null while it has not.</param>
+    /// <param name="PenaltyId">The on-the-spot penalty already made for the clue; null if there is none.</param>
+    /// <param name="TooLate">Why it is too late for an on-the-spot penalty; null if it is not.</param>
     internal sealed record Draft(
         CaseDraft Clue,
         SummaryLimits Limits,
@@ -194,7 +194,7 @@ internal sealed class DecideOnSpot(
             : null;
     }
 
-    // Nobody can have a rule confirmed on the spot, nor work out a cost or an investment there.
+    // The bases usable on the spot, where nobody can have a rule confirmed or calculate a cost or an investment.
     private IEnumerable<LawCandidate> Bases(CaseDraft draft) =>
         draft
             .Causes.SelectMany(cause => Unaggravated(law.Candidates(cause.Code, draft.ActTo, db.Today, db.Caller.Division)))
@@ -202,7 +202,8 @@ internal sealed class DecideOnSpot(
             .Where(each => each.Terms().Fine is not null || SpotRules.Warning(each) is not null)
             .DistinctBy(each => each.Key);
 
-    /// <summary>The tiers that ask no more than the first of their article, such as that for a citizen beside that for a unit.</summary>
+    /// <summary>The tiers that require no more aggravation than the first tier of their article, such as the tier for a citizen beside that for a
+    /// unit.</summary>
     internal static IEnumerable<LawCandidate> Unaggravated(IReadOnlyList<LawCandidate> all) =>
         all.Where(each => each.Tier?.If is not { } asked || all.Any(first => first.Key == each.Row() && first.Tier?.If == asked));
 

@@ -4,11 +4,11 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.SpotPenalties;
 
-/// <summary>A penalty on the spot follows what a review body or court made of it. Changed, it is collected and closed anew.</summary>
+/// <summary>Applies the ruling of a review body or court to an on-the-spot penalty. A changed penalty is collected and closed again.</summary>
 [Issues("AMEND-PAY")]
 internal sealed class FollowOnSpot(SpotCases cases, FollowOutcome act, MattersDb db, Clocks clocks) : EntityAction<SpotPenalty, FollowOnSpot.Told>
 {
-    /// <param name="StandIn">As the end of the review or suit has left it.</param>
+    /// <param name="StandIn">The stand-in case, as updated by the end of the review or suit.</param>
     /// <param name="Outcome">What was decided.</param>
     internal sealed record Told(Case StandIn, FollowOutcome.Told Outcome);
 

@@ -23,7 +23,7 @@ internal sealed class PaySpotPenalty(SpotCases cases, RecordPayment act) : AsOnC
         new(request.On, request.Principal, request.LateFee ?? Money.Zero, request.ReceiptNo, request.Channel ?? "银行", request.Version);
 }
 
-/// <summary>Penalties on the spot as they take the payments of a list.</summary>
+/// <summary>Lets on-the-spot penalties receive payments from a list of payments.</summary>
 internal sealed class PayableSpotPenalties(MattersDb db, SpotCases cases, Debts debts, Workflow<SpotPenalty> workflow) : IPayable
 {
     public bool OnTheSpot => true;

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.SpotPenalties;
 [Issues("REVOKE")]
 internal sealed class RevokeSpotPenalty(SpotCases cases, RevokeDecision act, MattersDb db, Clocks clocks) : AsOnCase<RevokeDecision.Request>(cases, act)
 {
-    /// <summary>What is left to do when it is revoked, by whomever.</summary>
+    /// <summary>Finishes a revoked penalty, whoever revoked it: ends its filing clock and its origins.</summary>
     public static async Task<Refusal?> WindUp(MattersDb db, Clocks clocks, SpotPenalty spot, UnitOfWork work)
     {
         await clocks.End(spot.Id, "summary_filing", work.Today, "决定已撤销", work.Cancellation);

@@ -8,12 +8,12 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.SpotPenalties;
 
-/// <summary>Makes the case that stands in for a penalty on the spot, and takes over what was done to it.</summary>
+/// <summary>Builds the stand-in case for an on-the-spot penalty, and copies changes to that case back to the penalty.</summary>
 internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks, Debts debts) : IStandIns
 {
     public static readonly Refusal NoAgency = Refusal.Of("no-agency", "没有找到本区域的执法机关，请先在“机构”中登记生态环境局。");
 
-    // A page asks once for each of its buttons.
+    // A cache, because a page needs the stand-in once for each of its buttons.
     private readonly Dictionary<string, (Agency? Agency, string? ThreadId)> origins = [];
 
     public async Task<Case?> Find(string id, CancellationToken ct) =>
@@ -108,7 +108,7 @@ internal sealed class SpotCases(MattersDb db, IAgencies agencies, Clocks clocks,
             _ => CaseState.Served,
         };
 
-    // An older build kept no more of a revocation than its day and ground.
+    // An older build stored only the day and ground of a revocation.
     private async Task<UndoneDecision> Revocation(SpotPenalty spot, Decision decision, Agency agency, CancellationToken ct)
     {
         var (on, due) = (spot.RevokedOn!.Value, (await clocks.Latest(spot.Id, "pay_fine", ct))?.DueOn);

@@ -45,7 +45,7 @@ internal sealed class SpotPenalty : IStateful<SpotState>, INumbered, IOfEnterpri
     public Money? Fine { get; set; }
     public required IReadOnlyList<CaseRole> Officers { get; init; }
 
-    /// <summary>What the party said and what was made of it.</summary>
+    /// <summary>The party's statement and the officers' conclusion on it.</summary>
     public required string Statement { get; init; }
 
     /// <summary>When it was decided and handed over.</summary>
@@ -68,10 +68,10 @@ internal sealed class SpotPenalty : IStateful<SpotState>, INumbered, IOfEnterpri
     /// <summary>Last Beijing day to ask the court to enforce; null when no such time runs.</summary>
     public DateOnly? CourtBy { get; set; }
 
-    /// <summary>Something was still to be paid or given back when it was last acted on.</summary>
+    /// <summary>At the last action, money was still to be paid or refunded.</summary>
     public bool Unsettled { get; set; }
 
-    /// <summary>Something was to be given back then.</summary>
+    /// <summary>At the last action, a refund was due.</summary>
     public bool Overpaid { get; set; }
 
     /// <summary>Day of the 备案.</summary>
@@ -93,7 +93,7 @@ internal sealed class SpotPenalty : IStateful<SpotState>, INumbered, IOfEnterpri
     /// <summary>Nothing is to be paid or given back, or the court has taken the debt over (办法30 art 77).</summary>
     public bool MoneyDone() => !Overpaid && (!Unsettled || Execution?.CourtAcceptedOn is not null);
 
-    /// <summary>Keeps what its inbox lines tell of the last act and of its running clocks.</summary>
+    /// <summary>Stores the time of the last action and the earliest running deadlines, for the inbox lines.</summary>
     public void Acted(DateTimeOffset at, IReadOnlyCollection<DeadlineInstance> running)
     {
         (ActedAt, DueAt) = (at, running.Where(clock => clock.Watched).Min(clock => clock.EndsAt));

@@ -2,7 +2,7 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.SpotPenalties;
 
-/// <summary>One act that only a penalty on the spot has; for those that it shares with cases see <see cref="AsOnCase{TRequest, TCaseRequest}"/>.</summary>
+/// <summary>One action that only a penalty on the spot has; for those that it shares with cases see <see cref="AsOnCase{TRequest, TCaseRequest}"/>.</summary>
 internal abstract class SpotPenaltyAction<TRequest>(Clocks clocks) : EntityAction<SpotPenalty, TRequest>
 {
     protected Clocks Clocks => clocks;
@@ -17,7 +17,7 @@ internal abstract class SpotPenaltyAction<TRequest>(Clocks clocks) : EntityActio
         return null;
     }
 
-    /// <summary>Does it, or says why not.</summary>
+    /// <summary>Performs the action, or returns a refusal.</summary>
     protected abstract Task<Refusal?> Change(SpotPenalty spot, TRequest request, UnitOfWork work);
 
     protected static bool ByOfficer(SpotPenalty spot, UnitOfWork work) => spot.Officers.Any(each => work.Caller.Is(each.PersonId));

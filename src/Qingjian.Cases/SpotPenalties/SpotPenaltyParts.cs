@@ -15,12 +15,12 @@ internal static class SpotPenaltyParts
     /// <param name="Balance">Today.</param>
     /// <param name="Payments">What was paid.</param>
     /// <param name="Clocks">Running and ended.</param>
-    /// <param name="Account">Its money as that of a case is shown.</param>
+    /// <param name="Account">The penalty's account, in the same form as that of a case.</param>
     /// <param name="Execution">Demand and court; null once it is revoked.</param>
     /// <param name="Papers">Oldest first, each with what the caller may do with it.</param>
     /// <param name="Remedies">Its reviews and suits.</param>
     /// <param name="Undone">What was changed, revoked or held unlawful.</param>
-    /// <param name="Version">To be sent back with an act.</param>
+    /// <param name="Version">To be sent back with an action.</param>
     internal sealed record Standing(
         FineBalance Balance,
         IReadOnlyList<Payment> Payments,

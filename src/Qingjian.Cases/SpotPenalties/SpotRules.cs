@@ -17,7 +17,7 @@ internal sealed record SpotDraft(
     CancellationToken Stop
 );
 
-/// <summary>What a penalty on the spot has to be (处罚法 arts 51, 52; 办法30 art 68).</summary>
+/// <summary>The requirements for an on-the-spot penalty (处罚法 arts 51, 52; 办法30 art 68).</summary>
 internal static class SpotRules
 {
     public static readonly Rule<SpotDraft>[] OfRequest =
@@ -116,7 +116,7 @@ internal static class SpotRules
         },
     ];
 
-    /// <summary>Of the kind and amount under any basis, from the catalogue or typed.</summary>
+    /// <summary>Rules on the kind and amount of the penalty under any basis, from the catalogue or typed.</summary>
     public static readonly Rule<(LawCandidate Basis, Money? Fine, bool Warns)>[] OfPenalty =
     [
         new("ordered-by-law", "条文没有规定应当没收非法财物，或者给予其他不能当场作出的处罚", "行政处罚法第五十一条", it =>
@@ -143,7 +143,7 @@ internal static class SpotRules
         new("spot-range", "处罚的种类和数额在条文规定的范围内", "行政处罚法第五十一条", it => Outside(it.Basis, it.Fine, it.Warns)) { Field = "fine" },
     ];
 
-    /// <summary>Of a basis from the catalogue. The form takes neither a reason for keeping the old law nor a confiscation.</summary>
+    /// <summary>Rules for a basis from the catalogue. The form accepts neither a reason for applying the old law nor a confiscation.</summary>
     public static readonly Rule<(AppliedBasis Basis, bool Warns)>[] OfBasis =
     [
         OnSpot(BasisRules.OurPower),
@@ -178,7 +178,7 @@ internal static class SpotRules
         },
     ];
 
-    /// <summary>A penalty on the spot as the laws are compared by it.</summary>
+    /// <summary>Converts an on-the-spot penalty to the form in which the old and new laws are compared.</summary>
     public static Imposed Imposed(Money? fine, bool warns) => new(fine ?? Money.Zero, warns ? [PenaltyKinds.Warning] : []);
 
     /// <summary>The warning that a tier provides for; null without one.</summary>

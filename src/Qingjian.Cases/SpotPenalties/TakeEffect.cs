@@ -5,7 +5,8 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.SpotPenalties;
 
-/// <summary>What the handing over begins, as the service of any decision does: the times of review, suit and court, the ledger, the publication.</summary>
+/// <summary>Starts what follows from handing over the decision, as from any service: the deadlines for review, suit and court, the ledger entry and the
+/// publication.</summary>
 internal sealed class TakeEffect(SpotCases cases, CaseServices services, Debts debts) : EntityAction<SpotPenalty, EmptyRequest>
 {
     public override async Task<Refusal?> Execute(SpotPenalty entity, EmptyRequest request, UnitOfWork work)
@@ -22,7 +23,7 @@ internal sealed class TakeEffect(SpotCases cases, CaseServices services, Debts d
     }
 }
 
-/// <summary>Does that for the penalties that an older build stored without.</summary>
+/// <summary>Runs TakeEffect for penalties that an older build stored without these effects.</summary>
 internal sealed class CatchUpSpotPenalties(MattersDb db, Workflow<SpotPenalty> workflow) : IDataMigration
 {
     public async Task<bool> Run(CancellationToken ct)

@@ -3,14 +3,14 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Transfers;
 
-/// <summary>An act on a side track that the officers of the case take.</summary>
+/// <summary>An action on a sub-procedure that the officers of the case take.</summary>
 internal abstract class ByHandler<T, TRequest>(CaseServices services) : SubProcedureAction<T, TRequest>(services)
     where T : SubProcedure
 {
     protected override Task<Refusal?> Guard(T procedure, CaseWork work) => Task.FromResult(work.NotHandler());
 }
 
-/// <summary>An act on a side track that anybody with its duty takes but they.</summary>
+/// <summary>An action on a sub-procedure that anybody with its permission may take, except the officers of the case.</summary>
 internal abstract class ByApprover<T, TRequest>(CaseServices services) : SubProcedureAction<T, TRequest>(services)
     where T : SubProcedure
 {

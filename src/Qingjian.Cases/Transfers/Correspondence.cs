@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Transfers;
 
-/// <summary>A side track on which the agency and another authority write to each other.</summary>
+/// <summary>A sub-procedure in which the agency and another authority write to each other.</summary>
 internal abstract class Correspondence : SubProcedure, IHandedOut, IHoldsFiles
 {
     /// <summary>Name of the agency.</summary>
@@ -29,7 +29,7 @@ internal abstract class Correspondence : SubProcedure, IHandedOut, IHoldsFiles
         ];
 }
 
-/// <param name="Word">What it is, e.g. 决定立案.</param>
+/// <param name="Word">The kind of reply, e.g. 决定立案.</param>
 /// <param name="Number">Number of its paper.</param>
 /// <param name="On">Beijing day on which it was decided.</param>
 /// <param name="ToldOn">Beijing day on which the agency learned of it.</param>

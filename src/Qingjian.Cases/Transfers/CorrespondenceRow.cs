@@ -13,7 +13,7 @@ internal abstract class CorrespondenceRow(Correspondence procedure)
     public IReadOnlyList<TransferReply> Replies { get; } = procedure.Replies;
 }
 
-/// <summary>The same of every transfer.</summary>
+/// <summary>What list and page show of every transfer.</summary>
 internal abstract class TransferRow(Transfer procedure) : CorrespondenceRow(procedure)
 {
     public string Number { get; } = procedure.Number;

@@ -4,14 +4,14 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Transfers;
 
-/// <summary>A transfer goes out: with every material that the law wants, and the letter that lists them.</summary>
+/// <summary>Sends a transfer, with every material that the law requires and the letter that lists them.</summary>
 internal abstract class Deliver<T, TRequest>(CaseServices services, Materials materials) : SubProcedureAction<T, TRequest>(services)
     where T : Transfer
 {
-    /// <summary>Addresses it and issues the letter.</summary>
+    /// <summary>Sets the transfer's recipients and issues the letter.</summary>
     protected abstract Task<Paper> Send(T procedure, TRequest request, IReadOnlyList<MaterialLine> lines, CaseWork work);
 
-    /// <summary>What the delivery ends and starts.</summary>
+    /// <summary>Ends and starts the clocks affected by the delivery.</summary>
     protected virtual Task<Refusal?> Follow(T procedure, CaseWork work) => TransferGuards.Done;
 
     protected sealed override async Task<Refusal?> Guard(T procedure, CaseWork work)
@@ -34,6 +34,6 @@ internal abstract class Deliver<T, TRequest>(CaseServices services, Materials ma
         return await Follow(procedure, work);
     }
 
-    /// <summary>The police of the agency's own level get it, or those of the county where it happened.</summary>
+    /// <summary>The division of the receiving police: the agency's own level, or the county where the act happened.</summary>
     protected static string Area(Case caseFile, bool toCounty) => toCounty ? caseFile.Division[..6] : caseFile.Agency.Division;
 }

@@ -11,7 +11,7 @@ internal sealed record Enclosing(
     [FormField("没有这项材料的原因", Optional = true, MaxLength = 500, Hint = "确实没有的写明原因，随材料清单送出")] string? Excuse
 ) : IRequest;
 
-/// <summary>补充材料 before the delivery: what the file lacks, or why there is none.</summary>
+/// <summary>补充材料 before the delivery: adds a material that the case file lacks, or the reason why it does not exist.</summary>
 internal sealed class Enclose<T>(CaseServices services, FileStore files, Materials materials) : ByHandler<T, Enclosing>(services)
     where T : Transfer
 {

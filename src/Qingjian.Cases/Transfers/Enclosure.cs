@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Transfers;
 
-/// <summary>What goes with a transfer.</summary>
+/// <summary>The kinds of material that accompany a transfer.</summary>
 internal enum TransferMaterial
 {
     [Label("案件调查报告")]
@@ -37,7 +37,7 @@ internal enum TransferMaterial
     Other,
 }
 
-/// <summary>Where an enclosure lies.</summary>
+/// <summary>Where an enclosure is stored.</summary>
 internal enum EnclosureKind
 {
     /// <summary>An issued paper.</summary>
@@ -55,7 +55,7 @@ internal enum EnclosureKind
     /// <summary>Evidence without a file, which is handed over in kind.</summary>
     Listed,
 
-    /// <summary>Nothing: its name says why there is no such material.</summary>
+    /// <summary>No material: the enclosure's name states why there is none.</summary>
     Excuse,
 }
 

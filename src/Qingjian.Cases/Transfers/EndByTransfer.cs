@@ -27,7 +27,7 @@ internal sealed class EndByTransfer(CaseServices services, ICrimeHints hints) : 
             CaseRules.NoOpenHint(hints),
         ];
 
-    // While the police have it, the time to decide stands still instead of ending: the case may come back until it is closed.
+    // While the police have the case, the decision deadline is paused rather than ended, because the case may be returned until it is closed.
     protected override async Task<Refusal?> Execute(CaseWork work, Ticked request)
     {
         var crime = (await work.SubProcedures()).OfType<CrimeTransfer>().FirstOrDefault(procedure => procedure.TakenOver());

@@ -4,15 +4,15 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 namespace Qingjian.Cases.Transfers;
 
 /// <summary>One line of the list of materials.</summary>
-/// <param name="Missing">The transfer cannot go out for want of it.</param>
+/// <param name="Missing">The material is lacking, so the transfer cannot be sent.</param>
 internal sealed record MaterialLine(TransferMaterial Material, MaterialNeed Need, IReadOnlyList<Enclosure> Items, bool Missing);
 
-/// <summary>Holds what the law wants of a transfer against what lies in the file.</summary>
+/// <summary>Compares the materials that the law requires for a transfer with those in the case file.</summary>
 internal sealed class Materials(MattersDb db, TransferLaw law, SubProcedureStore procedures)
 {
     public MaterialSet SetOf(Transfer transfer) => law.Set(procedures.TypeOf(transfer), BeijingTime.DayOf(transfer.DeliveredAt ?? db.Now));
 
-    /// <summary>What would go out now; after the delivery, what did.</summary>
+    /// <summary>The materials that would be sent now; after the delivery, those that were sent.</summary>
     public async Task<IReadOnlyList<MaterialLine>> Of(Transfer transfer, CancellationToken ct)
     {
         var rules = SetOf(transfer).Materials;
@@ -31,7 +31,7 @@ internal sealed class Materials(MattersDb db, TransferLaw law, SubProcedureStore
         ];
     }
 
-    /// <summary>Only a paper is known by a word in its name: a photo of a sampling pipe is no record of a sampling.</summary>
+    /// <summary>Only documents are classified by a word in their name: a photo of a sampling pipe is not a sampling record.</summary>
     internal static MaterialRule? RuleFor(EvidenceKind kind, string name, IReadOnlyList<MaterialRule> rules) =>
         rules.FirstOrDefault(each =>
             kind is EvidenceKind.Documentary or EvidenceKind.SiteRecord or EvidenceKind.Testimony or EvidenceKind.PartyStatement
@@ -71,7 +71,7 @@ internal sealed class Materials(MattersDb db, TransferLaw law, SubProcedureStore
         return found;
     }
 
-    // Interviews and samples of a visit stand in its record.
+    // The interviews and samples of a visit are contained in its record.
     private async Task<IEnumerable<Enclosure>> InRecord(Enclosure record, CancellationToken ct) =>
         await db.Inspections.AsNoTracking().SingleOrDefaultAsync(each => each.Id == record.Id, ct) is { Content: var content }
             ?

@@ -5,7 +5,7 @@ using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Cases.Transfers;
 
-/// <summary>What both sides read beside a transfer: its materials, its clocks, and each thing that was handed over.</summary>
+/// <summary>What both sides read beside a transfer: its materials, its deadlines, and each item that was handed over.</summary>
 internal static class ReadTransfer
 {
     private const string Word = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
@@ -13,7 +13,7 @@ internal static class ReadTransfer
     /// <param name="Source">The article that lists the materials.</param>
     internal sealed record Parts(string Source, IReadOnlyList<MaterialLine> Materials, IReadOnlyList<ClockLine> Clocks);
 
-    /// <summary>Those of the agency's own level, where the house knows them.</summary>
+    /// <summary>The police and procuratorate at the agency's own level, where the installation knows them.</summary>
     internal sealed record Addressees(string? Police, string? Procuratorate);
 
     public static void Map<T>(RouteGroupBuilder transfers, Permission reads)

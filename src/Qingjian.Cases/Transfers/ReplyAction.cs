@@ -18,7 +18,7 @@ internal interface IReplying : IRequest
     IReadOnlyList<string>? FileIds { get; }
 }
 
-/// <summary>An answer that says no more.</summary>
+/// <summary>A reply with only the common fields.</summary>
 internal sealed record Replying(
     long Version,
     [FormField("内容和理由", MaxLength = 2000)] string Text,
@@ -45,12 +45,12 @@ internal static class ReplyHints
         Files = "依纸质文书登记的，须上传扫描件";
 }
 
-/// <summary>What the other authority writes: it does so here, or an officer of the case enters it from its paper.</summary>
+/// <summary>Records a reply of the other authority, entered by that authority itself or by an officer of the case from its paper.</summary>
 internal abstract class ReplyAction<T, TRequest>(CaseServices services, FileStore files) : SubProcedureAction<T, TRequest>(services)
     where T : Correspondence
     where TRequest : IReplying
 {
-    /// <summary>What follows from it.</summary>
+    /// <summary>Applies the effects of the reply.</summary>
     protected abstract Task<Refusal?> Follow(T procedure, TRequest request, TransferReply reply, CaseWork work);
 
     protected override Task<Refusal?> Guard(T procedure, CaseWork work) => Task.FromResult(work.Caller.IsOutside ? null : work.NotHandler());

@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary.Approving;
 
 namespace Qingjian.Cases.Transfers;
 
-/// <summary>A case or a part of it that goes to another authority: what goes along, and what comes back.</summary>
+/// <summary>A case, or part of one, that goes to another authority, with its enclosures and replies.</summary>
 internal abstract class Transfer : Correspondence
 {
     /// <summary>What the other authority is told of the case.</summary>
@@ -17,7 +17,7 @@ internal abstract class Transfer : Correspondence
 
     public DateTimeOffset? DeliveredAt { get; set; }
 
-    /// <summary>Until the delivery what the officers added to the file's own; from then on everything that was handed over.</summary>
+    /// <summary>Before the delivery, the items that the officers added to those of the case file; afterwards, everything that was handed over.</summary>
     public IReadOnlyList<Enclosure> Enclosures { get; set; } = [];
 
     /// <summary>Whether the other authority has the case, so that the agency may end its own (办法30 art 77 item 5).</summary>
@@ -33,7 +33,7 @@ internal abstract class Transfer : Correspondence
     protected InboxSummary DescribeForInbox(string type, string kind, string state, IEnumerable<InboxEntry> entries) =>
         new(type, kind, $"{(Number.Length > 0 ? Number : CaseNumber)} {PartyName}", Sender, state, $"/{type}s/{Id}", [.. entries]) { Group = WorkGroup.Cases };
 
-    /// <summary>A turn of the authority that got it. The officers find it too, for its answer may come on paper.</summary>
+    /// <summary>An inbox entry for the authority that received the transfer. The officers see it too, because the answer may come on paper.</summary>
     protected IEnumerable<InboxEntry> ByOutside(Role role, string step) =>
         [
             new(step, ActedAt)

@@ -21,10 +21,8 @@ internal sealed class TransferLaw(IOptions<StorageOptions> storage)
     private IEnumerable<DetentionGround> Grounds(DateOnly actDay) =>
         rules.On(actDay).Body.Grounds.Where(ground => !(ground.ValidFrom > actDay) && !(ground.ValidTo < actDay));
 
-    /// <summary>
-    /// The grounds that are open to a violation. The catalogue of causes says which articles hold for it and on which condition; this table gives each
-    /// its name and term, and adds those that are open to any cause.
-    /// </summary>
+    /// <summary>The grounds of detention available for a violation. The catalogue of causes says which articles apply and on which condition; this table
+    /// supplies each ground's name and term, and adds those available for any cause.</summary>
     public IEnumerable<DetentionGround> Grounds(Violation one, CaseLaw causes)
     {
         var named = Grounds(one.ActTo).ToList();
@@ -42,7 +40,7 @@ internal sealed class TransferLaw(IOptions<StorageOptions> storage)
         return listed.Concat(named.Where(each => each.Causes is [] || each.Causes?.Contains(one.CauseCode) == true)).DistinctBy(each => each.Code);
     }
 
-    /// <summary>What goes with a kind of transfer on a Beijing day.</summary>
+    /// <summary>The materials that accompany a kind of transfer on a Beijing day.</summary>
     public MaterialSet Set(string type, DateOnly day) => rules.On(day).Body.Sets.Single(set => set.Id == type);
 
     public LawVersion<CrimeTriggers> Triggers(DateOnly day) => triggers.On(day);
@@ -84,9 +82,9 @@ internal enum MaterialNeed
 {
     Always,
 
-    /// <summary>It, or the reason in writing why there is none.</summary>
+    /// <summary>The material is required, or else a written reason why there is none.</summary>
     OrExplained,
 
-    /// <summary>Goes along where the file has it.</summary>
+    /// <summary>The material is enclosed if the case file has it.</summary>
     IfAny,
 }

@@ -16,7 +16,7 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Penalty Penalty, bool OnTheSpot, bool Stands)
         : CountedRow(Title, Path, Division, Day);
 
-    // By these the number of an imported decision says that it was made on the spot.
+    // Marks in the number of an imported decision that show it was made on the spot.
     private static readonly string[] SummaryMarks = ["当罚", "简罚", "现罚"];
 
     private static readonly DatasetModel Described = new("penalties", "行政处罚（年报口径）", "决定日期", Permission.ReadCases)
@@ -125,7 +125,7 @@ internal sealed class PenaltySet(MattersDb db) : IDataset, IPenalisedCases
     private static decimal? Amount(Penalty penalty) =>
         penalty is { Fine: null, Confiscated: null } ? null : (penalty.Fine?.Yuan ?? 0) + (penalty.Confiscated?.Yuan ?? 0);
 
-    // Each decision of a case as it read last, with the day on which it was first made. One that is made anew after a revocation is another.
+    // Each decision of a case in its last version, with the day on which it was first made. A new decision after a revocation counts separately.
     private static IEnumerable<(Decision Last, DateOnly On, bool Stands)> Decisions(Decision? standing, List<Ordinary.Accounts.UndoneDecision> undone)
     {
         foreach (var (at, fall) in undone.Index().Where(each => each.Item.How is UndoneHow.Revoked or UndoneHow.Void))

@@ -6,7 +6,7 @@ namespace Qingjian.Evidence.Bundles;
 /// <summary>What a bundle says of itself in words: <c>说明.json</c>. The log holds its digest in a <see cref="Handout"/>, so no word of it can be
 /// changed unseen, and nothing that it lists can be taken out.</summary>
 /// <param name="Title">What the bundle is about.</param>
-/// <param name="HandedOutBy">Name and post of whoever took it out of the house.</param>
+/// <param name="HandedOutBy">Name and post of whoever exported the bundle from the installation.</param>
 /// <param name="HandedOutAt">When, by the server's clock.</param>
 /// <param name="Items">Files, papers and sealed records, in the order in which they entered the log.</param>
 /// <param name="Custody">One step for each entry of the bundle, in the order of the log; those of this handing-out are not among them.</param>
@@ -42,7 +42,7 @@ public sealed record BundleDescription(
 /// <param name="Facts">What it shows and proves, who took it, when and where.</param>
 public sealed record DescribedItem(string Name, string Kind, string File, string Sha256, long Size, IReadOnlyList<ItemFact> Facts);
 
-/// <summary>One thing said of an item.</summary>
+/// <summary>One statement about an item.</summary>
 /// <param name="Label">E.g. 拍摄地点.</param>
 /// <param name="Text">Plain text.</param>
 public sealed record ItemFact(string Label, string Text);
@@ -51,7 +51,7 @@ public sealed record ItemFact(string Label, string Text);
 /// <param name="Index">Index of the entry in the log.</param>
 /// <param name="At">Time of the entry.</param>
 /// <param name="Who">Name and post at that time.</param>
-/// <param name="What">The act in words.</param>
+/// <param name="What">The action in words.</param>
 /// <param name="File">Where the content of the entry lies in the bundle; null when it is not handed out.</param>
 /// <param name="OfAll">A step of the matter or a handing-out, which concerns every item that entered before it; otherwise it concerns its file alone.</param>
 public sealed record CustodyStep(long Index, DateTimeOffset At, string Who, string What, string? File, bool OfAll);

@@ -36,7 +36,7 @@ public sealed record Handout(string Format, string By, IReadOnlyDictionary<strin
     internal const string Beginning = $$"""{"format":"{{CurrentFormat}}",""";
 }
 
-// Unknown fields pass: a later house may say more than this verifier knows.
+// Unknown fields are accepted: a later version of the program may write more than this verifier knows.
 [JsonSerializable(typeof(BundleDescription))]
 [JsonSerializable(typeof(Handout))]
 [JsonSourceGenerationOptions(

@@ -34,7 +34,7 @@ public sealed record EvidenceEntry
     /// the row hashes.</summary>
     public required TreeDigest Sha256 { get; init; }
 
-    /// <summary>SM3 over the same bytes, when the house keeps it.</summary>
+    /// <summary>SM3 over the same bytes, when the installation stores it.</summary>
     public TreeDigest? Sm3 { get; init; }
 
     /// <summary>Size of the content in bytes, for a batch the number of rows; 0 to 2^53-1.</summary>

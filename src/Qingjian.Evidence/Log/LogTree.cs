@@ -3,7 +3,7 @@ using Qingjian.Evidence.Tree;
 
 namespace Qingjian.Evidence.Log;
 
-/// <summary>One tree over the entries of a log, published as a log of its own: SHA-256 first, SM3 beside it when the house wants it.</summary>
+/// <summary>One tree over the entries of a log, published as a log of its own: SHA-256 first, SM3 beside it when the installation enables it.</summary>
 /// <param name="Hash">The hash of the tree.</param>
 /// <param name="Origin">Name of the log; that of an SM3 tree ends in <c>/sm3</c>.</param>
 /// <param name="Signers">Keys that sign its checkpoints, named by the origin. Two of them for the day of a key change.</param>

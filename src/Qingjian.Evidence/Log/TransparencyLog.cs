@@ -5,8 +5,8 @@ using Qingjian.Evidence.Tree;
 
 namespace Qingjian.Evidence.Log;
 
-/// <summary>The append-only log of one house, opened by its one writer. Appending and signing are for one caller at a time (a lock sees
-/// to it); reading entries and proofs is free for all threads meanwhile.</summary>
+/// <summary>The append-only log of one installation, opened by its one writer. Appending and signing are for one caller at a time (a lock ensures that);
+/// meanwhile all threads may read entries and proofs.</summary>
 public sealed class TransparencyLog : IDisposable
 {
     private readonly Lock _writing = new();

@@ -17,7 +17,7 @@ internal static class BundleItems
 {
     private const int LongestHandout = 4096;
 
-    /// <summary>True when a handing-out vouches for the bundle; those of earlier houses have none.</summary>
+    /// <summary>True when a handing-out record vouches for the bundle; bundles from earlier versions of the program have none.</summary>
     public static bool Check(BundleMembers members, string subject, IReadOnlyList<CheckedEntry> entries, VerificationReport report)
     {
         var handout = Newest(members, subject, entries);

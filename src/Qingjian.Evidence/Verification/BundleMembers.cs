@@ -52,7 +52,7 @@ internal sealed class BundleMembers : IDisposable
         IsRepacked = outer.Length > 0 || files.Count < _archive.Entries.Count || files.Any(static each => each.Member.CompressedLength != each.Member.Length);
     }
 
-    /// <summary>True when this is not the file that the house handed out, though its members may be.</summary>
+    /// <summary>True when this is not the file that the installation handed out, though its members may be.</summary>
     public bool IsRepacked { get; }
 
     /// <summary>What the file manager of a Mac or of Windows put beside them; it is no part of the evidence.</summary>

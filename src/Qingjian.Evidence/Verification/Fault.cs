@@ -45,7 +45,7 @@ public enum FaultCode
     /// <summary>The proof does not lead from the entry to the signed root.</summary>
     ProofWrong,
 
-    /// <summary>The thing to be checked cannot be read at all.</summary>
+    /// <summary>The input to be checked cannot be read at all.</summary>
     Unreadable,
 
     /// <summary>An archive package holds two files of one name.</summary>

@@ -47,7 +47,7 @@ public sealed class VerificationReport
     /// <summary>Stored files looked at.</summary>
     public long Files { get; internal set; }
 
-    /// <summary>True when the keys were taken from the thing that was checked: then compare them with the published ones.</summary>
+    /// <summary>True when the keys were taken from the input that was checked: then compare them with the published ones.</summary>
     public bool KeysFromWithin { get; internal set; }
 
     /// <summary>True when a bundle was unpacked and packed again on its way. That alone changes nothing that was signed.</summary>

@@ -2,7 +2,7 @@ using Qingjian.Exchange.Forms;
 
 namespace Qingjian.Exchange.Batches;
 
-/// <summary>The rows that leave with a batch as platforms read them: headings in the first row and nothing above, every cell text.</summary>
+/// <summary>The outgoing rows of a batch in the layout that platforms read: headings in the very first row, and every cell as text.</summary>
 internal sealed class BatchTable(UpwardForm form, List<List<string>> rows)
 {
     public static async Task<Outcome<BatchTable>> Of(UpwardBatch batch, ExchangeDb db, CancellationToken ct)
@@ -41,7 +41,7 @@ internal sealed class BatchTable(UpwardForm form, List<List<string>> rows)
 
 internal static class LeavingRows
 {
-    /// <summary>The files that go along, each with the place of its row from 0, in a steady order.</summary>
+    /// <summary>The batch's attachments, each with the zero-based index of its row, in a stable order.</summary>
     public static async Task<List<(int Row, StoredFile File)>> Attached(this ExchangeDb db, UpwardBatch batch, FileStore files, CancellationToken ct)
     {
         var matters = batch.Form.Partner is null ? [] : await db.Leaving(batch).Select(row => row.Matter).ToListAsync(ct);

@@ -1,6 +1,6 @@
 namespace Qingjian.Exchange.Batches;
 
-/// <summary>作废: nothing of it has left, and its matters are free for the next batch.</summary>
+/// <summary>作废: voids an unsent batch, which frees its matters for the next batch.</summary>
 internal sealed class DropUpwardBatch(ExchangeDb db) : EntityAction<UpwardBatch, ReasonRequest>
 {
     public override async Task<Refusal?> Execute(UpwardBatch entity, ReasonRequest request, UnitOfWork work)

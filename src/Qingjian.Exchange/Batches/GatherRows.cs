@@ -5,12 +5,12 @@ using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Exchange.Batches;
 
-/// <summary>Holds every matter of a batch's area against what last left of it, and adds the rows that differ. Writes nothing.</summary>
+/// <summary>Compares every matter in a batch's area with the row last reported for it, and adds rows for those that differ. Does not commit.</summary>
 internal sealed class GatherRows(ExchangeDb db, UpwardForms forms)
 {
     private sealed record Told(string Id, string MatterId, int? Ordinal, string Sha256, UpwardRowState State);
 
-    /// <summary>Matters that were passed over because they lie in a batch that has not left.</summary>
+    /// <summary>The number of matters skipped because they are in another batch that is not sent yet.</summary>
     public int Waiting { get; private set; }
 
     public async Task<Refusal?> Into(UpwardBatch batch, CancellationToken ct)
@@ -25,7 +25,7 @@ internal sealed class GatherRows(ExchangeDb db, UpwardForms forms)
             .Entries.Where(one => one.FormName == form.Name && (one.State == OutsideEntryState.Entered || one.State == OutsideEntryState.Waived))
             .Select(one => one.MatterId)
             .ToHashSetAsync(ct);
-        // Not even its own team sends a sealed case out.
+        // A sealed case is never reported, not even by its own team.
         var secret = await db.CaseSeals.Select(seal => seal.ObjectId).ToHashSetAsync(ct);
         var (filler, area, names) = (new FormFiller(form), DivisionScope.Prefix(batch.Division), new Dictionary<string, string>());
         var headings = form.Columns.Select(column => column.Name).ToList();
@@ -40,7 +40,7 @@ internal sealed class GatherRows(ExchangeDb db, UpwardForms forms)
             var digest = Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(new[] { headings, filled.Cells })));
             if (filled.KnownAs.Length > 0 && !names.TryAdd(filled.KnownAs, matter.Title))
                 filled.Faults.Add($"{form.KnownBy}与“{names[filled.KnownAs]}”的相同");
-            // What lies in a batch that has not left waits for it, or the older row might arrive last.
+            // A matter in an unsent batch waits for that batch; otherwise the older row might arrive last.
             Waiting += told?.State == UpwardRowState.Ready ? 1 : 0;
             if (told is null ? byHand.Contains(matter.Id) : (told.State == UpwardRowState.Ready || (told.Sha256 == digest && !mended.Contains(told.Id))))
                 continue;
@@ -77,7 +77,7 @@ internal sealed class GatherRows(ExchangeDb db, UpwardForms forms)
         return null;
     }
 
-    // Of every area: a source may have left from another county before it was moved.
+    // Reads all areas, because a source may have been reported by another county before it was moved.
     private async Task<Dictionary<string, Told>> LastTold(UpwardBatch batch, CancellationToken ct)
     {
         var rows = db.Rows.IgnoreQueryFilters().Where(row => row.FormName == batch.FormName && row.BatchId != batch.Id && row.Ordinal != null);

@@ -2,7 +2,7 @@ using Qingjian.Exchange.Forms;
 
 namespace Qingjian.Exchange.Batches;
 
-/// <summary>How a batch begins: with all of the caller's area that is new or changed, checked.</summary>
+/// <summary>Creates a batch from all new or changed matters in the caller's area, and validates its rows.</summary>
 internal static class MakeUpwardBatch
 {
     internal sealed record Request([FormField("报表")] string Form);
@@ -29,7 +29,7 @@ internal static class MakeUpwardBatch
             return Refusal.Of("batch-open", $"有{gather.Waiting}条已列入其他单位尚未上报的批次，请联系其上报或者作废。");
         if (batch.Count + batch.Held == 0)
             return Refusal.Of("nothing-to-report", $"没有新增或者变更的{form.Subject}，不用{(form.Partner is null ? "上报" : "发送")}。");
-        // Only now: others wait for a number until the commit.
+        // The number is taken last, because other requests for a number wait until the commit.
         var year = db.Today.Year;
         batch.Number = $"上报〔{year}〕{await db.NextNumber(UpwardBatchStateMachine.Type, "", year, ct)}号";
         await workflow.Commit(batch, workflow.BeginCreate(batch, "make", $"生成批次：可上报{batch.Count}条，有缺项{batch.Held}条", ct));

@@ -21,7 +21,7 @@ internal sealed record ManifestFile(string Name, string Sha256, long Size, int R
     public static ManifestFile Of(string name, byte[] content, int rows) => new(name, Convert.ToHexStringLower(SHA256.HashData(content)), content.Length, rows);
 }
 
-/// <summary>What a parcel says of itself. Its SHA-256 is the digest of the parcel.</summary>
+/// <summary>The description of a parcel's contents. Its SHA-256 is the digest of the parcel.</summary>
 /// <param name="Format">Edition of this layout.</param>
 /// <param name="Sender">Division code of the bureau.</param>
 /// <param name="Form">Name of the form; each has parcels of its own.</param>
@@ -48,7 +48,7 @@ internal sealed record Manifest(
     public const int Present = 1;
     public const string Rows = "rows.csv";
 
-    /// <summary>Division code of the partner for which it is; null in a parcel for the bureau above.</summary>
+    /// <summary>Division code of the receiving partner; null in a parcel for the bureau above.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? To { get; init; }
 

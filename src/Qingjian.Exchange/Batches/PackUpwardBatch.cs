@@ -2,8 +2,8 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Exchange.Batches;
 
-/// <summary>制成交换包: the batch leaves as the next parcel of its bureau in its form, for a house on another network.
-/// Its manifest enters the evidence log.</summary>
+/// <summary>制成交换包: sends the batch as the next parcel of its bureau and form, for an installation on another network. The manifest is entered in the evidence
+/// log.</summary>
 internal sealed class PackUpwardBatch(ExchangeDb db, FileStore files) : SendUpwardBatch(db)
 {
     public override async Task<Refusal?> Execute(UpwardBatch entity, EmptyRequest request, UnitOfWork work)

@@ -5,9 +5,9 @@ namespace Qingjian.Exchange.Batches;
 /// <summary>The batches of an area, and the file of each.</summary>
 internal static class ReadUpwardBatches
 {
-    /// <param name="Count">Rows that leave.</param>
+    /// <param name="Count">Rows that are sent.</param>
     /// <param name="Held">Rows held back for their faults.</param>
-    /// <param name="Further">Sound rows that wait for the next batch.</param>
+    /// <param name="Further">Valid rows that wait for the next batch.</param>
     /// <param name="Refused">Rows that the platform gave back.</param>
     internal sealed record Row(
         string Id,

@@ -9,9 +9,9 @@ internal static class ReadUpwardRows
     /// <param name="Faults">Why it is held back, or why the platform refused it.</param>
     internal sealed record Row(string Id, string Title, string Party, string Path, UpwardCause Cause, UpwardRowState State, IReadOnlyList<string> Faults);
 
-    /// <param name="Blank">The house has nothing for it, so a person may give it.</param>
-    /// <param name="Supplied">What a person has given since, for the next check.</param>
-    /// <param name="Pending">That is not in <paramref name="Text"/>.</param>
+    /// <param name="Blank">The program has no value for the cell, so a person may supply one.</param>
+    /// <param name="Supplied">The value that a person has supplied since, for the next check.</param>
+    /// <param name="Pending">The supplied value is not yet in <paramref name="Text"/>.</param>
     /// <param name="Choices">The words for which the platform has codes; empty where it takes any text.</param>
     internal sealed record Cell(string Heading, string Text, bool Blank, string? Supplied, bool Pending, IReadOnlyList<string> Choices);
 

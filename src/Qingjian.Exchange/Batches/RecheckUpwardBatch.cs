@@ -2,7 +2,7 @@ using Qingjian.Exchange.Forms;
 
 namespace Qingjian.Exchange.Batches;
 
-/// <summary>重新核对: its rows are made anew, of the matters as they stand now and in the last edition of the form.</summary>
+/// <summary>重新核对: rebuilds the batch's rows from the current state of the matters and the latest edition of the form.</summary>
 internal sealed class RecheckUpwardBatch(ExchangeDb db, UpwardForms forms, GatherRows gather) : EntityAction<UpwardBatch, EmptyRequest>
 {
     public override async Task<Refusal?> Execute(UpwardBatch entity, EmptyRequest request, UnitOfWork work)
@@ -10,7 +10,7 @@ internal sealed class RecheckUpwardBatch(ExchangeDb db, UpwardForms forms, Gathe
         db.RemoveRange(await db.Rows.IgnoreQueryFilters().Where(row => row.BatchId == entity.Id).ToListAsync(work.Cancellation));
         entity.Form = await forms.Named(entity.FormName, work.Cancellation) ?? entity.Form;
         var why = await gather.Into(entity, work.Cancellation);
-        // Other rows are another version, also where their counts are the same.
+        // Forces a new version of the batch, because its rows changed even if the counts did not.
         db.Entry(entity).Property(batch => batch.Count).IsModified = true;
         work.AddHistory($"重新核对：可上报{entity.Count}条，有缺项{entity.Held}条");
         return why;

@@ -1,6 +1,6 @@
 namespace Qingjian.Exchange.Batches;
 
-/// <summary>定稿: its rows change no more, and its file can be fetched.</summary>
+/// <summary>定稿: freezes the batch's rows, after which its file can be downloaded.</summary>
 internal sealed class SealUpwardBatch(ExchangeDb db) : EntityAction<UpwardBatch, EmptyRequest>
 {
     public override Task<Refusal?> Guard(UpwardBatch entity, UnitOfWork work) =>

@@ -3,8 +3,8 @@ using Qingjian.Exchange.Returns;
 
 namespace Qingjian.Exchange.Batches;
 
-/// <summary>登记上报: a person has handed the file to the platform. What it had refused of these matters is settled, and nobody
-/// has to type them in.</summary>
+/// <summary>登记上报: records that a person has handed the file to the platform. This closes the earlier refusals of these matters and their pending manual
+/// entries.</summary>
 internal class SendUpwardBatch(ExchangeDb db) : EntityAction<UpwardBatch, EmptyRequest>
 {
     protected ExchangeDb Db => db;

@@ -3,7 +3,7 @@ using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Exchange.Batches;
 
-/// <summary>What has left with the batches of the caller's area, for their receipts.</summary>
+/// <summary>The rows sent in the batches of the caller's area, for matching with receipts.</summary>
 internal sealed class SentUpwardRows(ExchangeDb db, UpwardForms forms) : ISentRows
 {
     public async Task<IReadOnlyList<SentForm>> Forms(CancellationToken ct) =>

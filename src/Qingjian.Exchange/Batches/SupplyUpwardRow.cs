@@ -3,7 +3,7 @@ using Qingjian.Exchange.Returns;
 
 namespace Qingjian.Exchange.Batches;
 
-/// <summary>补填: gives a column for which the house has nothing.</summary>
+/// <summary>补填: supplies a column for which the program has no value.</summary>
 internal static class SupplyUpwardRow
 {
     internal sealed record Request(

@@ -19,10 +19,10 @@ internal enum UpwardBatchState
     Dropped,
 }
 
-/// <summary>上报批次: what is new or changed in an area since its rows last left in one form.</summary>
+/// <summary>上报批次: the matters of an area that are new or changed since they were last reported in one form.</summary>
 internal sealed class UpwardBatch : IStateful<UpwardBatchState>
 {
-    /// <summary>Most rows that leave with one batch, and most that it shows as held back.</summary>
+    /// <summary>The most rows that one batch sends, and the most that it shows as held back.</summary>
     public const int Max = 5_000;
 
     public required string Id { get; init; }
@@ -33,13 +33,13 @@ internal sealed class UpwardBatch : IStateful<UpwardBatchState>
     /// <summary>The edition that its rows are in.</summary>
     public required UpwardForm Form { get; set; }
 
-    /// <summary>Rows that leave.</summary>
+    /// <summary>The number of rows that are sent.</summary>
     public int Count { get; set; }
 
     /// <summary>Rows that are held back for their faults.</summary>
     public int Held { get; set; }
 
-    /// <summary>Sound rows that found no room.</summary>
+    /// <summary>The number of valid rows that did not fit into this batch.</summary>
     public int Further { get; set; }
 
     /// <summary>Rows that the platform has refused.</summary>
@@ -52,7 +52,7 @@ internal sealed class UpwardBatch : IStateful<UpwardBatchState>
     /// <summary>When the last receipt was read.</summary>
     public DateTimeOffset? AnsweredAt { get; set; }
 
-    /// <summary>Of one that left as a parcel: its running number, its manifest byte for byte, and the digest of that.</summary>
+    /// <summary>For a batch sent as a parcel: its running number, then its exact manifest and the manifest's digest.</summary>
     public int? ParcelNumber { get; set; }
     public string? Manifest { get; set; }
     public string? ManifestSha256 { get; set; }
@@ -85,7 +85,7 @@ internal sealed class UpwardBatch : IStateful<UpwardBatchState>
         );
 }
 
-/// <summary>From the check of its rows until they have left.</summary>
+/// <summary>The actions on a batch, from the check of its rows until it is sent.</summary>
 internal static class UpwardBatchStateMachine
 {
     public const string Type = "upward-batch";

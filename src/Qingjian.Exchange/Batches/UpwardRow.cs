@@ -45,7 +45,7 @@ internal sealed class UpwardRow : IDivisionScoped
     public int Place { get; init; }
     public required string FormName { get; init; }
 
-    /// <summary>That of the matter.</summary>
+    /// <summary>The division of the matter.</summary>
     public required string Division { get; init; }
 
     [UnderSeal]
@@ -55,19 +55,20 @@ internal sealed class UpwardRow : IDivisionScoped
     [Encrypted("向上级平台上报的内容")]
     public required string Party { get; init; }
 
-    /// <summary>Counts, from 1, the rows of this matter in this form; null while it is held back. Unique, so that no two batches take it at once.</summary>
+    /// <summary>The sequence number, from 1, among this matter's rows in this form; null while held back. It is unique, so that two batches cannot take the
+    /// matter at once.</summary>
     public int? Ordinal { get; init; }
 
     /// <summary>How receipts name it.</summary>
     public required string KnownAs { get; init; }
 
-    /// <summary>Digest of headings and cells: a matter has changed when it comes to another.</summary>
+    /// <summary>Digest of headings and cells; a different digest means that the matter has changed.</summary>
     public required string Sha256 { get; init; }
 
     [Encrypted("向上级平台上报的内容")]
     public required List<string> Cells { get; init; }
 
-    /// <summary>Headings for which the house has nothing.</summary>
+    /// <summary>Headings for which the program has no value.</summary>
     public required List<string> Blanks { get; init; }
 
     [Encrypted("向上级平台上报的内容")]
@@ -75,7 +76,7 @@ internal sealed class UpwardRow : IDivisionScoped
     public UpwardCause Cause { get; init; }
     public UpwardRowState State { get; set; }
 
-    /// <summary>Whether this was given, changed or taken back after the row was made in its form.</summary>
+    /// <summary>Whether the supplement was given, changed or withdrawn after this row was built.</summary>
     public bool Lacks(Supplement given, UpwardForm form) =>
         Blanks.Contains(given.Heading) && form.Columns.Zip(Cells).Any(cell => cell.First.Name == given.Heading && cell.First.Coded(given.Text) != cell.Second);
 }

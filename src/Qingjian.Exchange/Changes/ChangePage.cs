@@ -1,7 +1,7 @@
 namespace Qingjian.Exchange.Changes;
 
-/// <summary>A piece of a feed.</summary>
-/// <param name="Changes">In order; may be empty although there are more, since what is not the reader's is left out.</param>
+/// <summary>One page of a change feed.</summary>
+/// <param name="Changes">In order; may be empty although more follow, because changes that the reader may not see are left out.</param>
 /// <param name="Cursor">To be sent as <c>after</c> next time.</param>
 /// <param name="More">Ask again at once.</param>
 [StableSchema("Page")]
@@ -12,10 +12,10 @@ internal static class Cursors
 {
     private const int MaxLookedAt = 5_000;
 
-    /// <summary>The next piece of a list that is kept for ever.</summary>
+    /// <summary>Reads the next page of a feed whose entries never expire.</summary>
     /// <param name="after">The reader's cursor.</param>
     /// <param name="end">The cursor of somebody who has read it all.</param>
-    /// <param name="upTo">What lies between the reader's cursor and this one.</param>
+    /// <param name="upTo">Reads the changes between the reader's cursor and the given one.</param>
     public static async Task<Outcome<ChangePage<T>>> Next<T>(long after, long end, Func<long, Task<IReadOnlyList<T>>> upTo)
     {
         if (after < 0 || after > end)

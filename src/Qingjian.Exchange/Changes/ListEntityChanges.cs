@@ -5,7 +5,7 @@ internal static class ListEntityChanges
 {
     private const string Episode = "episode";
 
-    /// <summary>The kinds that are told, each with the duty that opens one. Staff files, drafts and examinations are for fewer eyes.</summary>
+    /// <summary>The entity kinds in the feed, each with the permission needed to open one. Staff files, drafts and examinations are more restricted.</summary>
     public static readonly IReadOnlyDictionary<string, Permission> Told = new Dictionary<string, Permission>
     {
         ["mark"] = Permission.ReadReadings,
@@ -30,7 +30,7 @@ internal static class ListEntityChanges
     [StableSchema("MatterChange")]
     internal sealed record Change(string Kind, string Id, string Act, DateTimeOffset At, string Division, string? FromState, string? ToState);
 
-    /// <param name="after">The cursor of the last answer; without it the feed begins with the first step of the house.</param>
+    /// <param name="after">The cursor of the last response; without it the feed begins with the installation's first history entry.</param>
     public static async Task<Outcome<ChangePage<Change>>> Handle(
         StepFeed steps,
         CallerContext caller,
@@ -48,7 +48,7 @@ internal static class ListEntityChanges
             ]
         );
 
-        // The episode of a city binds its counties, which watch it.
+        // A city's episode binds its counties, so they receive its changes too.
         async Task<List<EntityMoved>> FromAbove(long cursor)
         {
             await using var system = scopes.AsSystem();

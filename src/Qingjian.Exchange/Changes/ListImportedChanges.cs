@@ -18,7 +18,7 @@ internal static class ListImportedChanges
         IReadOnlyDictionary<string, string> Flags
     );
 
-    /// <param name="after">The cursor of the last answer; without it the feed begins with the first import of the house.</param>
+    /// <param name="after">The cursor of the last response; without it the feed begins with the installation's first import.</param>
     public static async Task<Outcome<ChangePage<Change>>> Handle(IImportedReadings imported, CancellationToken ct, long after = 0) =>
         await Cursors.Next<Change>(after, await imported.LastChange(ct), async cursor => [.. (await imported.Changed(after, cursor, ct)).Select(ToChange)]);
 

@@ -2,7 +2,7 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Exchange.Changes;
 
-/// <summary>Periods of the reader's sites that came, were corrected, declared void or restored.</summary>
+/// <summary>Periods of the reader's sites that arrived, or were corrected, declared void or restored.</summary>
 internal static class ListSiteChanges
 {
     /// <param name="Time">Start of the period.</param>
@@ -10,7 +10,7 @@ internal static class ListSiteChanges
     [StableSchema("SiteChange")]
     internal sealed record Change(string SiteId, SitePeriod Period, DateTimeOffset Time, IReadOnlyDictionary<string, decimal> Values);
 
-    /// <param name="after">The cursor of the last answer; without it the feed begins with the first value of the house.</param>
+    /// <param name="after">The cursor of the last response; without it the feed begins with the installation's first value.</param>
     public static async Task<Outcome<ChangePage<Change>>> Handle(ISiteChanges sites, CancellationToken ct, long after = 0) =>
         await Cursors.Next<Change>(after, await sites.Last(ct), async cursor =>
             [.. (await sites.Between(after, cursor, ct)).Select(each => new Change(each.SiteId, each.Period, each.Time, each.Values))]

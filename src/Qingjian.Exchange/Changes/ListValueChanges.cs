@@ -2,7 +2,7 @@ using Qingjian.Exchange.Series;
 
 namespace Qingjian.Exchange.Changes;
 
-/// <summary>Values of the reader's outlets that came or were revised, each period with what it holds now.</summary>
+/// <summary>Values of the reader's outlets that arrived or were revised, each period with its current values.</summary>
 internal static class ListValueChanges
 {
     private const int MaxLookedAt = 10_000,
@@ -30,7 +30,7 @@ internal static class ListValueChanges
     {
         var cursor = after ?? 0;
         var changes = readings.Changes(cursor, MaxLookedAt);
-        // Looked at afterwards, so that what was let go meanwhile is noticed too.
+        // The cursor is checked after the read, so that changes discarded in the meantime are noticed too.
         if (after is not null && readings.Changes(0, 1) is [var oldest])
         {
             if (cursor < oldest.Position - 1)

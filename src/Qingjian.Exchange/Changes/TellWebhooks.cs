@@ -2,7 +2,7 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Exchange.Changes;
 
-/// <summary>What other systems can have pushed to them: the steps that the feed of things tells, and what monitoring finds.</summary>
+/// <summary>What other systems can have pushed to them: the history entries of the entity change feed, and what monitoring finds.</summary>
 [StoredName("exchange.tell-webhooks", Title = "生成事件推送")]
 internal sealed class TellWebhooks(IWebhooks webhooks, ISources sources, TimeProvider clock)
     : IHandle<VerdictReached>,

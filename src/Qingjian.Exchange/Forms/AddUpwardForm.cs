@@ -21,7 +21,7 @@ internal static class AddUpwardForm
     /// <param name="KnownBy">Heading of the column by which receipts name a row.</param>
     internal sealed record Understood(IReadOnlyList<UpwardColumn> Columns, string KnownBy);
 
-    /// <summary>What is read of the sheet; nothing is stored.</summary>
+    /// <summary>Shows how the sheet is parsed; nothing is stored.</summary>
     public static async Task<Outcome<Understood>> Preview(Sheet sheet, UpwardForms forms, FileStore files, CancellationToken ct) =>
         (await Read(sheet, forms, files, ct)).Try(out var found, out var why) ? found.Read : why;
 

@@ -4,8 +4,8 @@ namespace Qingjian.Exchange.Forms;
 
 /// <summary>A matter in a form.</summary>
 /// <param name="Cells">One text for each column.</param>
-/// <param name="KnownAs">That of the column by which receipts name it.</param>
-/// <param name="Blanks">Headings for which the house has nothing.</param>
+/// <param name="KnownAs">The text of the column by which receipts identify the row.</param>
+/// <param name="Blanks">Headings for which the program has no value.</param>
 /// <param name="Faults">Why the platform would refuse it, in Chinese.</param>
 internal sealed record FilledRow(List<string> Cells, string KnownAs, List<string> Blanks, List<string> Faults);
 
@@ -15,8 +15,8 @@ internal sealed class FormFiller(UpwardForm form, bool personal = false)
 {
     private readonly List<(UpwardColumn Column, Regex? Fitting)> columns = [.. form.Columns.Select(column => (column, column.Fitting()))];
 
-    /// <param name="matter">As it stands.</param>
-    /// <param name="supplied">What a person has given for a heading; it counts only while the house has nothing.</param>
+    /// <param name="matter">The matter in its current state.</param>
+    /// <param name="supplied">What a person has supplied for a heading; it counts only while the program has no value.</param>
     public FilledRow Fill(MatterFields matter, Func<string, string?> supplied)
     {
         var row = new FilledRow([], "", [], []);

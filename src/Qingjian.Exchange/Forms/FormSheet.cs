@@ -36,7 +36,7 @@ internal static class FormSheet
             ];
     }
 
-    /// <returns>The columns, and the heading of that by which receipts name a row.</returns>
+    /// <returns>The columns, and the heading of the column by which receipts identify a row.</returns>
     public static Outcome<(List<UpwardColumn> Columns, string KnownBy)> Read(Stream content, IReportable rows)
     {
         if (!SheetReader.Read(content).Try(out var table, out var why))
@@ -71,7 +71,7 @@ internal static class FormSheet
             cells.RequireLine(Name, 60),
             cells.Optional(Code),
             cells.Optional(Field),
-            // Platforms do ask for 无 or a stroke.
+            // Read as typed, because platforms do require a literal 无 or a stroke.
             cells.AsTyped(Text)
                 is { Length: > 0 } text
                 ? text

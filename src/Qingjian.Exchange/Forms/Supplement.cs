@@ -3,7 +3,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Exchange.Forms;
 
-/// <summary>补填: what a platform asks of a matter and the house has no place for. It goes with every later row.</summary>
+/// <summary>补填: a value that a platform requires for a matter and this program has no field for. It is sent with every later row.</summary>
 internal sealed class Supplement
 {
     public required string FormName { get; init; }
@@ -31,9 +31,9 @@ internal sealed class Supplement
         );
     }
 
-    /// <summary>Adds a text to the pending changes. What the program does know is mended at the matter, so that both say the same.</summary>
-    /// <param name="blanks">Headings for which it has nothing.</param>
-    /// <returns>What was done, for the audit trail.</returns>
+    /// <summary>Stages a supplied text without committing. A value that the program has must be corrected in the matter itself, so that both agree.</summary>
+    /// <param name="blanks">The headings for which the program has no value.</param>
+    /// <returns>What was done, for the audit log.</returns>
     public static async Task<Outcome<string>> Give(
         ExchangeDb db,
         string form,

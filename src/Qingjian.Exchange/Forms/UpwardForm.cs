@@ -11,7 +11,7 @@ namespace Qingjian.Exchange.Forms;
 /// <param name="Required">The platform refuses a row without it.</param>
 /// <param name="Most">Most characters.</param>
 /// <param name="Pattern">A regular expression that the whole text has to fit.</param>
-/// <param name="Codes">The platform's code for each word of the house; another word is a fault.</param>
+/// <param name="Codes">The platform's code for each of this program's labels; any other label is a fault.</param>
 internal sealed record UpwardColumn(
     string Name,
     string? Code = null,
@@ -23,17 +23,17 @@ internal sealed record UpwardColumn(
     IReadOnlyDictionary<string, string>? Codes = null
 )
 {
-    /// <summary>A word as it stands in the platform's file.</summary>
+    /// <summary>Converts a label to the platform's code; a label without a code is returned unchanged.</summary>
     public string Coded(string word) => Codes?.GetValueOrDefault(word) ?? word;
 
-    /// <summary>Takes time in proportion to the text, whatever a bureau has written.</summary>
+    /// <summary>Compiles the pattern without backtracking, so that matching takes linear time whatever a bureau has written.</summary>
     /// <exception cref="ArgumentException">The pattern is malformed.</exception>
-    /// <exception cref="NotSupportedException">It looks back or ahead.</exception>
+    /// <exception cref="NotSupportedException">The pattern uses lookahead or lookbehind.</exception>
     public Regex? Fitting() => Pattern is null ? null : new($"^(?:{Pattern})\\z", RegexOptions.NonBacktracking | RegexOptions.CultureInvariant);
 }
 
 /// <summary>报表: the columns, codes and required fields of an upper platform.</summary>
-/// <param name="Name">The only one of this name in the house; its editions share it.</param>
+/// <param name="Name">Unique in the installation; the form's editions share it.</param>
 /// <param name="Subject">The <see cref="IReportable.Subject"/> of its rows.</param>
 /// <param name="Source">The document that it was copied from.</param>
 /// <param name="KnownBy">Heading of the column by which the platform's receipts name a row.</param>
@@ -41,7 +41,7 @@ internal sealed record UpwardColumn(
 /// <param name="DateFormat">One of <see cref="DateFormats"/>.</param>
 /// <param name="Since">Inspections and cases before this Beijing day are not reported.</param>
 /// <param name="Edition">Counts from 1.</param>
-/// <param name="Example">It is that of no real platform.</param>
+/// <param name="Example">The form is a sample and belongs to no real platform.</param>
 internal sealed record UpwardForm(
     string Name,
     string Subject,
@@ -56,11 +56,11 @@ internal sealed record UpwardForm(
 {
     public static readonly string[] DateFormats = ["yyyy-MM-dd", "yyyy/MM/dd", "yyyyMMdd"];
 
-    /// <summary>The one bureau for which its rows are; null for the form of a platform.</summary>
+    /// <summary>The partner bureau that receives the rows; null for the form of a platform.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Partner? Partner { get; init; }
 
-    /// <summary>A value of the house as text; empty where nothing is known.</summary>
+    /// <summary>One of the program's values as text; empty where nothing is known.</summary>
     public string Written(object? value) =>
         value switch
         {
@@ -74,8 +74,8 @@ internal sealed record UpwardForm(
     /// <summary>The cells of a row by their headings.</summary>
     public Dictionary<string, string> ByHeading(List<string> cells) => Columns.Zip(cells).ToDictionary(each => each.First.Name, each => each.Second);
 
-    /// <summary>Why no batch can be made in it; null when one can.</summary>
-    /// <param name="rows">What it is about; null where the house has no such thing.</param>
+    /// <summary>Refuses if the form is faulty, so that no batch can be made in it; otherwise null.</summary>
+    /// <param name="rows">The subject of the form; null where the program has no such subject.</param>
     public Refusal? Fault(IReportable? rows)
     {
         var faults = rows is null ? [$"没有“{Subject}”这种上报内容。"] : Faults([.. rows.Fields]).ToList();

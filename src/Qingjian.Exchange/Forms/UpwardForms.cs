@@ -35,8 +35,8 @@ internal sealed class UpwardForms(ExchangeDb db, ShippedForms shipped, IEnumerab
 
     public IReportable? Rows(UpwardForm form) => form.Partner is { } partner ? partners.For(partner) : Rows(form.Subject);
 
-    /// <summary>The form in which clues and their results go to a partner. Each partner has its own, and so its own line of parcels, which begins
-    /// anew when its name or code is corrected.</summary>
+    /// <summary>The form in which clues and their results go to a partner. Each partner has its own form, and so its own parcel sequence, which restarts when
+    /// its name or code is corrected.</summary>
     public UpwardForm For(Partner partner)
     {
         var rows = partners.For(partner);
@@ -60,7 +60,7 @@ internal sealed class UpwardForms(ExchangeDb db, ShippedForms shipped, IEnumerab
 
     public async Task<UpwardForm?> Named(string name, CancellationToken ct) => (await All(ct)).FirstOrDefault(form => form.Name == name);
 
-    /// <summary>A city may use the form of one county for all of them.</summary>
+    /// <summary>Finds a form regardless of area, because a city may use one county's form for all counties.</summary>
     public async Task<UpwardForm?> OfAnyArea(string name, CancellationToken ct) =>
         (await db.OwnForms.AsNoTracking().Where(one => one.Name == name).OrderByDescending(one => one.Edition).FirstOrDefaultAsync(ct))?.Form
         ?? shipped.On(db.Today).FirstOrDefault(form => form.Name == name);

@@ -9,7 +9,7 @@ internal sealed record CopySheet(UpwardForm Form, MatterFields Fields, FormFille
 {
     public bool IsPersonal(UpwardColumn column) => column.Field is { } field && Fields.Value(field) is PersonalField;
 
-    /// <summary>Personal cells are left out of it, or a guess at them could be tested.</summary>
+    /// <summary>The digest leaves out personal cells, because it could otherwise be used to test guesses at them.</summary>
     public string Digest =>
         Convert.ToHexStringLower(
             SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(Form.Columns.Where(each => !IsPersonal(each)).Select(each => Cells[each.Name])))
@@ -20,7 +20,7 @@ internal sealed class CopySheets(ExchangeDb db, UpwardForms forms)
 {
     public async Task<Outcome<CopySheet>> Of(OutsideEntry entry, CancellationToken ct)
     {
-        // Not even its own team sends a sealed case out.
+        // A sealed case is never reported, not even by its own team.
         if (await db.CaseSeals.AnyAsync(seal => seal.ObjectId == entry.MatterId, ct))
             return Refusal.Of("entry-secret", "这个事项属于保密的专案，不录入外部系统。");
         if (

@@ -3,7 +3,7 @@ namespace Qingjian.Exchange.OutsideEntries;
 /// <summary>登记已录入: a person has typed the matter into the other system, or has corrected it there.</summary>
 internal sealed class EnterOutside(ExchangeDb db, CopySheets sheets, FileStore files) : EntityAction<OutsideEntry, EnterOutside.Request>
 {
-    /// <param name="Seen">The digest of the sheet that he copied from.</param>
+    /// <param name="Seen">The digest of the sheet from which the person copied.</param>
     internal sealed record Request(
         long Version,
         [FormField<OutsideEntry>(Optional = true, Hint = "对方系统不给编号的不填")] string? OutsideNumber = null,
@@ -50,7 +50,7 @@ internal sealed class RenumberOutside(ExchangeDb db) : EntityAction<OutsideEntry
         return null;
     }
 
-    // The clipboard often still holds the number of the matter before.
+    // Refuses a number that another entry has, because the clipboard often still holds the previous matter's number.
     public static async Task<Refusal?> Taken(ExchangeDb db, OutsideEntry entity, string? number, CancellationToken ct) =>
         number is not null
         && await db
@@ -62,7 +62,7 @@ internal sealed class RenumberOutside(ExchangeDb db) : EntityAction<OutsideEntry
             : null;
 }
 
-/// <summary>It was marked by mistake, or the other system has lost it.</summary>
+/// <summary>Reopens an entry that was marked by mistake, or that the other system has lost.</summary>
 internal sealed class ReopenOutside : EntityAction<OutsideEntry, ReasonRequest>
 {
     public override Task<Refusal?> Guard(OutsideEntry entity, UnitOfWork work) => Task.FromResult(entity.NotFor(work.Caller));
@@ -75,7 +75,7 @@ internal sealed class ReopenOutside : EntityAction<OutsideEntry, ReasonRequest>
     }
 }
 
-/// <summary>The matter has left with a batch of its form.</summary>
+/// <summary>Marks an entry as entered because its matter was sent in a batch of the same form.</summary>
 internal sealed class EnterByBatch : EntityAction<OutsideEntry, EnterByBatch.Sent>
 {
     internal sealed record Sent(string Batch, Dictionary<string, string> Cells);

@@ -6,8 +6,8 @@ namespace Qingjian.Exchange.OutsideEntries;
 /// <summary>Brings an entry in line with its matter and with the bureau's setting.</summary>
 internal sealed class FollowMatter : EntityAction<OutsideEntry, FollowMatter.Found>
 {
-    /// <summary>How the entry has to stand.</summary>
-    /// <param name="Matter">Null where it is gone, and then only the state counts.</param>
+    /// <summary>The state and values that the entry should have.</summary>
+    /// <param name="Matter">Null if the matter no longer exists; then only the state is applied.</param>
     internal sealed record Found(OutsideEntryState State, ReportedMatter? Matter = null)
     {
         public string Party { get; init; } = "";
@@ -17,7 +17,8 @@ internal sealed class FollowMatter : EntityAction<OutsideEntry, FollowMatter.Fou
         public DateOnly RunsFrom { get; init; }
         public DateTimeOffset DueAt { get; init; }
 
-        /// <summary>What has to be written, in a line; null for nothing. Person and due day of a settled entry are history.</summary>
+        /// <summary>The history line for the update that the entry needs; null if it needs none. The person and due day of a settled entry are not
+        /// updated.</summary>
         public string? Against(OutsideEntry entry) =>
             (entry.State, State) switch
             {

@@ -4,8 +4,8 @@ using static Qingjian.Exchange.OutsideEntries.OutsideEntryState;
 
 namespace Qingjian.Exchange.OutsideEntries;
 
-/// <summary>Lists each matter that a system from above wants, and opens its entry again when it changes. A step on a matter queues it. What changes it
-/// without a step of its own, such as the file of its source, is found by the daily pass.</summary>
+/// <summary>Creates an entry for each matter that a higher-level system requires, and reopens it when the matter changes. A step on a matter queues it. Changes
+/// without such a step, such as in the file of its source, are found by the daily pass.</summary>
 [Job("列出要录入外部系统的事项")]
 internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays calendar, IOfficers officers, Workflow<OutsideEntry> workflow, LiveSignals live)
     : QueuedJob("outside")
@@ -65,7 +65,7 @@ internal sealed class KeepEntries(ExchangeDb db, UpwardForms forms, IWorkingDays
                 live.Raise(OutsideEntry.StateMachine.Topic);
                 live.Raise("inbox");
             }
-            // One that a person has entered meanwhile was queued again by that.
+            // An entry that a person changed meanwhile is skipped; that change queued it again.
             await workflow.RunOnEach<FollowMatter, FollowMatter.Found>(
                 moves.Keys,
                 entry => entry.Version == entries[entry.MatterId].Version ? moves[entry.Id] : null,

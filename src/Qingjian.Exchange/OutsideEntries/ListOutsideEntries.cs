@@ -1,6 +1,6 @@
 namespace Qingjian.Exchange.OutsideEntries;
 
-/// <summary>What still has to be entered elsewhere, and what has been.</summary>
+/// <summary>Lists the matters still to be entered into outside systems, and those already entered.</summary>
 internal static class ListOutsideEntries
 {
     internal sealed record Filter([Offered("只看我的")] bool Mine = false, string? MatterId = null);
@@ -39,7 +39,7 @@ internal static class ListOutsideEntries
         Sort = "pressing",
         Orders =
         {
-            // What is open by its last day, then all others from the latest on. Instants are stored as numbers.
+            // Open entries first, by due date, then all others, newest first. Instants are stored as numbers.
             ["pressing"] = one =>
                 one.State == OutsideEntryState.Waiting || one.State == OutsideEntryState.Changed
                     ? (long)(object)one.DueAt

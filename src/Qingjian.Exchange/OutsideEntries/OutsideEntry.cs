@@ -11,7 +11,7 @@ internal enum OutsideEntryState
     [Label("待录入", Tone.Near)]
     Waiting,
 
-    /// <summary>The matter says something else than what was entered.</summary>
+    /// <summary>The matter now differs from what was entered.</summary>
     [Label("待更正", Tone.Orange)]
     Changed,
 
@@ -52,10 +52,10 @@ internal sealed class OutsideEntry : IStateful<OutsideEntryState>
     [Encrypted("向上级平台上报的内容")]
     public required string Party { get; set; }
 
-    /// <summary>Names of those who are to enter it; empty where that is whoever reports.</summary>
+    /// <summary>Names of those who are to enter the matter; empty if that falls to the reporting staff.</summary>
     public required string Persons { get; set; }
 
-    /// <summary>Their ids, as <see cref="NameList"/> keeps them.</summary>
+    /// <summary>The ids of those people, in the format of <see cref="NameList"/>.</summary>
     public required string People { get; set; }
 
     /// <summary>Beijing day from which its time runs: that of the matter, or the one on which a change was found.</summary>
@@ -72,7 +72,7 @@ internal sealed class OutsideEntry : IStateful<OutsideEntryState>
     /// <summary>Pictures of what the other system answered.</summary>
     public IReadOnlyList<string> FileIds { get; set; } = [];
 
-    /// <summary>It got them as a file, which has no personal fields.</summary>
+    /// <summary>The other system received the cells as a file, which has no personal fields.</summary>
     public bool ByFile { get; set; }
 
     /// <summary>The headings that differ now, with 、 between them.</summary>
@@ -100,7 +100,7 @@ internal sealed class OutsideEntry : IStateful<OutsideEntryState>
             Alike = FormName,
         };
 
-    // Whoever reports hears of what others have left undone.
+    // The reporting staff are also notified of entries that others leave overdue.
     private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State is not (Waiting or Changed))

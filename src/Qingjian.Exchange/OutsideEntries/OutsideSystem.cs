@@ -1,6 +1,6 @@
 namespace Qingjian.Exchange.OutsideEntries;
 
-/// <summary>A system from above into which a bureau has to enter its matters. What a city says holds for its counties unless they say otherwise, so it has
+/// <summary>A higher-level system into which a bureau has to enter its matters. A city's setting applies to its counties unless they have their own, so it has
 /// an area and no division.</summary>
 internal sealed class OutsideSystem
 {
@@ -9,10 +9,10 @@ internal sealed class OutsideSystem
     /// <summary>Division code of the bureau.</summary>
     public required string Area { get; init; }
 
-    /// <summary>The form that has its fields, and whose name it goes by.</summary>
+    /// <summary>The form that defines the system's fields and gives it its name.</summary>
     public required string FormName { get; init; }
 
-    /// <summary>The field of a matter from whose day on it has to be entered.</summary>
+    /// <summary>The date field of a matter from which the time to enter it is counted.</summary>
     public required string DayField { get; set; }
     public int WorkingDays { get; set; }
 

@@ -9,7 +9,7 @@ internal static class ReadCopySheet
     /// <param name="Text">What is copied; masked where it is personal.</param>
     /// <param name="Word">What a code stands for; null where the text says it.</param>
     /// <param name="Was">What the other system has, where that differs.</param>
-    /// <param name="Blank">The program has nothing for it, so a person may give it.</param>
+    /// <param name="Blank">The program has no value for the cell, so a person may supply one.</param>
     /// <param name="Choices">The words for which the other system has a choice; empty where it takes any text.</param>
     /// <param name="Fault">Why the other system would refuse it.</param>
     internal sealed record Cell(

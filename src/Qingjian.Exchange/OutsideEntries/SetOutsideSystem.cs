@@ -2,7 +2,7 @@ using Qingjian.Exchange.Forms;
 
 namespace Qingjian.Exchange.OutsideEntries;
 
-/// <summary>A bureau says which systems it has to enter its matters into. Said again of the same form, it takes the place of what stood there.</summary>
+/// <summary>Sets which outside systems a bureau has to enter its matters into. A new setting for the same form replaces the old one.</summary>
 internal static class SetOutsideSystem
 {
     internal sealed record Request(
@@ -16,7 +16,7 @@ internal static class SetOutsideSystem
     );
 
     /// <param name="Area">Name of the area whose bureau has set it.</param>
-    /// <param name="Own">That is the caller's.</param>
+    /// <param name="Own">The setting belongs to the caller's bureau.</param>
     internal sealed record Row(string Area, bool Own, Request Set, string? PersonName);
 
     /// <param name="Days">The fields from which the time may run.</param>

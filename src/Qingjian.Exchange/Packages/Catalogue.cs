@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Exchange.Packages;
 
-/// <summary>The tables that the caller may take. A new dataset is among them by itself.</summary>
+/// <summary>The tables that the caller may export. A new dataset appears among them automatically.</summary>
 internal sealed class Catalogue(
     IEnumerable<IDataset> datasets,
     Places places,

@@ -3,7 +3,8 @@ using System.Text.Json.Serialization;
 
 namespace Qingjian.Exchange.Packages;
 
-/// <summary>A Frictionless tabular data package in a zip, written as its rows are read. The description comes last: a package that has it is whole.</summary>
+/// <summary>A Frictionless tabular data package in a zip, written as its rows are read. The description is written last, so a package that has it is
+/// complete.</summary>
 internal static class DataPackage
 {
     private static readonly JsonSerializerOptions Json = new(StoredJson.Options)

@@ -3,13 +3,13 @@ using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Exchange.Packages;
 
-/// <summary>Hands out a slice of a table, and notes that in the trail first.</summary>
+/// <summary>Exports a slice of a table, and records that in the audit log first.</summary>
 internal static class ExportPackage
 {
     /// <param name="Division">Division code: only rows in it.</param>
     /// <param name="From">First Beijing day.</param>
     /// <param name="To">Last Beijing day, inclusive.</param>
-    /// <param name="Segment">Label of sources: only what belongs to one that bears it.</param>
+    /// <param name="Segment">A source label: only rows of sources with this label.</param>
     /// <param name="Place">Of a series: ids or codes of outlets or sites, or parts of their names, with commas between.</param>
     /// <param name="Factor">Of a series: codes or names of factors, with commas between.</param>
     internal sealed record Slice(
@@ -47,7 +47,7 @@ internal static class ExportPackage
         var (scope, now) = ((slice.Scope ?? "全部") + choice.Said, clock.GetUtcNow().ToOffset(BeijingTime.Offset));
         await auditTrail.Record(new AuditRecord("package.export", "list", key, $"导出数据包：{head.Title}（{scope}）"), ct);
         var origin = $"范围：{caller.Current.PostTitle}可见的数据，{scope}。";
-        // A zip writes the head and the end of each entry without waiting.
+        // The zip writer writes the header and the end of each entry synchronously.
         http.Features.GetRequiredFeature<IHttpBodyControlFeature>().AllowSynchronousIO = true;
         return TypedResults.Stream(body => DataPackage.Write(body, head, rows, origin, now, ct), "application/zip", $"{head.Title}-{now:yyyyMMdd-HHmm}.zip");
     }
@@ -58,7 +58,7 @@ internal static class ExportPackage
         : slice.From?.Year is < 1900 or > 2100 || slice.To?.Year is < 1900 or > 2100 ? Refusal.OfField("package-days", "from", "年份不对，请核对日期。")
         : null;
 
-    // The rows of another area are hidden, which would read as none.
+    // Another area is refused, because its hidden rows would look like an absence of data.
     private static Refusal? AreaFault(string? asked, Caller caller, IDivisions divisions) =>
         asked is null or ""
         || caller.Division.StartsWith(DivisionScope.Prefix(asked), StringComparison.Ordinal)

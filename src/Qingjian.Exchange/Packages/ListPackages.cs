@@ -1,9 +1,9 @@
 namespace Qingjian.Exchange.Packages;
 
-/// <summary>What can be taken, with the schema of each table.</summary>
+/// <summary>Lists the tables that can be exported, with the schema of each.</summary>
 internal static class ListPackages
 {
-    /// <param name="HasViews">The house runs on PostgreSQL, where the SQL views are.</param>
+    /// <param name="HasViews">The installation runs on PostgreSQL, where the SQL views are.</param>
     internal sealed record Offer(IReadOnlyList<PackageHead> Tables, bool HasViews);
 
     public static Ok<Offer> Handle(Catalogue catalogue, MainDatabase database) =>

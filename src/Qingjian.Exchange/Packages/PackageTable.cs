@@ -27,11 +27,11 @@ internal enum ColumnType
 internal sealed record PackageColumn(string Name, string Title, ColumnType Type, string Description, string Unit);
 
 /// <summary>What the catalogue says of a table.</summary>
-/// <param name="Key">Stands in addresses and names of files.</param>
+/// <param name="Key">Used in URLs and file names.</param>
 /// <param name="Group">Heading in the catalogue.</param>
-/// <param name="DayWord">Which day of a row counts; null where rows say how things stand.</param>
-/// <param name="IsSeries">Values of places: it is not given without a first and a last day, and places and factors can be chosen.</param>
-/// <param name="Most">Rows of one package.</param>
+/// <param name="DayWord">The label of the date by which rows are filtered; null if the rows describe the current state.</param>
+/// <param name="IsSeries">The table holds values of places: it requires a first and a last day, and places and factors can be chosen.</param>
+/// <param name="Most">The most rows in one package.</param>
 internal sealed record PackageHead(string Key, string Title, string Group, string Description, string? DayWord, bool IsSeries, int Most)
 {
     public required IReadOnlyList<PackageColumn> Columns { get; init; }
@@ -42,11 +42,11 @@ internal interface IPackageTable
 {
     PackageHead Head { get; }
 
-    /// <summary>The cells of each row that the caller may see. What is too much is refused before the first row.</summary>
+    /// <summary>The cells of each row that the caller may see. A request that is too large is refused before the first row.</summary>
     Task<Outcome<IAsyncEnumerable<object?[]>>> Rows(ListQuery slice, SeriesChoice choice, CancellationToken ct);
 }
 
-/// <summary>Columns, each beside how its cell is made.</summary>
+/// <summary>A list of columns, each with the function that produces its cell.</summary>
 internal sealed class PackageColumns<TRow>
 {
     private readonly List<(PackageColumn Column, Func<TRow, object?> Cell)> all = [];

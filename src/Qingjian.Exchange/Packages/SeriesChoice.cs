@@ -7,10 +7,10 @@ namespace Qingjian.Exchange.Packages;
 /// <param name="Factors">Codes or names.</param>
 internal sealed record SeriesChoice(string[] Places, string[] Factors)
 {
-    /// <summary>From two lists as people type them.</summary>
+    /// <summary>Parses two lists as people type them.</summary>
     public static SeriesChoice Of(string? places, string? factors) => new(Listed(places), Listed(factors));
 
-    /// <summary>For the description and the trail; empty where all is wanted.</summary>
+    /// <summary>For the description and the audit log; empty where all is wanted.</summary>
     public string Said => (Places is [] ? "" : $"，地点“{string.Join('、', Places)}”") + (Factors is [] ? "" : $"，因子“{string.Join('、', Factors)}”");
 
     public bool Names(Place place) => Places is [] || Places.Any(word => Names(word, place));
@@ -22,7 +22,7 @@ internal sealed record SeriesChoice(string[] Places, string[] Factors)
 
     public bool Takes(PlaceFactor factor) => Factors is [] || Factors.Any(word => Names(word, factor));
 
-    /// <summary>A word that names nothing would read as no data.</summary>
+    /// <summary>Refuses a word that matches no place or factor, because the result would look like an absence of data.</summary>
     public Refusal? Fault(List<Place> taken) =>
         Factors.FirstOrDefault(word => !taken.SelectMany(place => place.Factors).Any(factor => Names(word, factor))) is { } unmeasured
             ? Refusal.OfField("package-factor", "factor", $"所选的地区和地点里没有监测“{unmeasured}”的，请核对地点和因子的写法。")

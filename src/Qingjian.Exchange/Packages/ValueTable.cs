@@ -50,7 +50,7 @@ internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places,
         return Read(chosen, choice, days, ct);
     }
 
-    // The register forgets a factor that is taken off an outlet; its values at either end of the days tell of it.
+    // The register forgets a factor that is removed from an outlet, so such factors are found from the values at both ends of the period.
     private async Task<Place> WithFormerFactors(Place place, SeriesChoice choice, Stretch days, CancellationToken ct)
     {
         if (place is not OutletPlace || choice.IsMetBy(place))
@@ -61,7 +61,7 @@ internal sealed class ValueTable(bool ofOutlets, Cadence cadence, Places places,
         return place with { Factors = [.. place.Factors, .. former.Select(places.Known)] };
     }
 
-    // How many there are if none is missing; samples are taken to come once a day.
+    // The number of periods if none is missing; samples are assumed to come once a day.
     private double Periods(Place place, Stretch days)
     {
         var length = place is OutletPlace outlet

@@ -4,7 +4,7 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Exchange.Parcels;
 
-/// <summary>The parcel of a batch. It can be fetched again when a disk is lost: only its checkpoint may then be a later one.</summary>
+/// <summary>Downloads the parcel of a batch. It can be downloaded again if a disk is lost; only its checkpoint may then be newer.</summary>
 internal static class HandOutParcel
 {
     public static async Task<Outcome<FileContentHttpResult>> Handle([ById<ExchangeDb>] UpwardBatch batch, ExchangeDb db, Attestations attestations, FileStore files, AuditTrail auditTrail, CancellationToken ct)

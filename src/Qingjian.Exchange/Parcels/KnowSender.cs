@@ -2,7 +2,7 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Exchange.Parcels;
 
-/// <summary>登记发送方: whose parcels a bureau takes. Said again of the same area, the new keys take the place of the old.</summary>
+/// <summary>登记发送方: registers a sender whose parcels a bureau accepts. Registering the same area again replaces its keys.</summary>
 internal static class KnowSender
 {
     internal sealed record Request(
@@ -11,7 +11,7 @@ internal static class KnowSender
         [FormField("公钥", MaxLength = 4000, Hint = "请通过公文等其他途径取得，不要用随交换包带来的")] string Keys
     );
 
-    /// <summary>登记协作单位: the same of a bureau of another city or province.</summary>
+    /// <summary>登记协作单位: registers a bureau of another city or province as a sender.</summary>
     internal sealed record OfPartner(
         [FormField("单位名称", MaxLength = 100, Picker = Picker.Unit, Hint = "移送线索时选这个单位")] string Name,
         [FormField("区划代码", MaxLength = 12, Hint = "显示在对方的“交换包”页面上", Example = "例如：510100")] string Area,
@@ -20,16 +20,16 @@ internal static class KnowSender
 
     internal sealed record Sender(string Id, string Area, string Name, string Keys, DateTimeOffset KnownAt)
     {
-        /// <summary>Of a partner: the form of its batches, and how many rows wait for the next. Null for a lower house.</summary>
+        /// <summary>For a partner: the form of its batches, and how many rows wait for the next batch. Null for a lower-level installation.</summary>
         public string? Form { get; init; }
         public int Waiting { get; init; }
 
-        /// <summary>Its batch that has not left yet; null for none.</summary>
+        /// <summary>The partner's unsent batch; null if there is none.</summary>
         public string? BatchId { get; init; }
     }
 
-    /// <param name="Area">Division code that the caller's own parcels bear.</param>
-    /// <param name="Keys">What their receiver has to know, one key a line.</param>
+    /// <param name="Area">The division code that the caller's own parcels carry.</param>
+    /// <param name="Keys">The public keys that a receiver must register, one per line.</param>
     internal sealed record View(string Area, string Keys, IReadOnlyList<Sender> Senders);
 
     public static async Task<Ok<View>> All(ExchangeDb db, Attestations attestations, PartnerInbox partners, CancellationToken ct)

@@ -11,7 +11,7 @@ internal enum ParcelState
     Finished,
 }
 
-/// <summary>交换包: a batch of a lower house or of a partner that came as a file and passed every check.</summary>
+/// <summary>交换包: a batch from a lower-level installation or a partner that came as a file and passed every check.</summary>
 internal sealed class Parcel : IStateful<ParcelState>
 {
     public static readonly StateMachine<Parcel, ParcelState> StateMachine = new StateMachine<Parcel, ParcelState>("parcel", "交换包").UserAction<EmptyRequest>(
@@ -23,7 +23,7 @@ internal sealed class Parcel : IStateful<ParcelState>
 
     public required string Id { get; init; }
 
-    /// <summary>That of the bureau that received it.</summary>
+    /// <summary>The division of the receiving bureau.</summary>
     public required string Division { get; init; }
     public required string SenderDivision { get; init; }
     public required string Sender { get; init; }
@@ -67,20 +67,20 @@ internal sealed class Parcel : IStateful<ParcelState>
         );
 }
 
-/// <summary>A house whose parcels a bureau takes, known by the keys of its evidence log.</summary>
+/// <summary>An installation whose parcels a bureau accepts, identified by the keys of its evidence log.</summary>
 internal sealed class KnownSender : IDivisionScoped
 {
     public required string Id { get; init; }
 
-    /// <summary>That of the bureau that trusts it.</summary>
+    /// <summary>The division of the bureau that trusts this sender.</summary>
     public required string Division { get; init; }
     public required string SenderDivision { get; init; }
     public required string Name { get; set; }
 
-    /// <summary>One a line.</summary>
+    /// <summary>One key per line.</summary>
     public required string PublicKeys { get; set; }
     public DateTimeOffset KnownAt { get; set; }
 
-    /// <summary>A sender from outside the bureau's area is a partner, with which clues pass both ways; null for a lower house.</summary>
+    /// <summary>A sender from outside the bureau's area is a partner, with which clues pass both ways; null for a lower-level installation.</summary>
     public Partner? AsPartner() => SenderDivision.StartsWith(DivisionScope.Prefix(Division), StringComparison.Ordinal) ? null : new(SenderDivision, Name);
 }

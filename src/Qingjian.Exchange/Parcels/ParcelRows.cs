@@ -16,9 +16,9 @@ internal enum ParcelRowState
     Refused,
 }
 
-/// <summary>One row that came.</summary>
+/// <summary>One row of a received parcel.</summary>
 /// <param name="Cells">In the order of the headings.</param>
-/// <param name="State">How it stands to what this house has registered now.</param>
+/// <param name="State">How the row compares with what this installation has registered now.</param>
 /// <param name="Reason">Why it cannot be taken in; else empty.</param>
 internal sealed record ParcelRow(IReadOnlyList<string> Cells, ParcelRowState State, string Reason)
 {
@@ -27,13 +27,13 @@ internal sealed record ParcelRow(IReadOnlyList<string> Cells, ParcelRowState Sta
 }
 
 /// <summary>What a parcel holds.</summary>
-/// <param name="Manifest">What it says of itself.</param>
+/// <param name="Manifest">The parcel's description of itself.</param>
 /// <param name="Headings">The first row of its table.</param>
-/// <param name="Rows">The others.</param>
-/// <param name="Imports">They are sources under headings that the import knows. Other rows are only kept and shown.</param>
+/// <param name="Rows">The rows below the headings.</param>
+/// <param name="Imports">The rows are sources under headings that the import knows. Other rows are only stored and shown.</param>
 internal sealed record ParcelTable(Manifest Manifest, List<string> Headings, List<ParcelRow> Rows, bool Imports);
 
-/// <summary>Reads a received parcel. The import of sources says how each row stands, so the receipt can say nothing else than the preview.</summary>
+/// <summary>Reads a received parcel. The import of sources determines each row's state, so the receipt always agrees with the preview.</summary>
 internal sealed class ParcelRows(FileStore files, IEnumerable<IImportKind> kinds, IPartnerRows partners)
 {
     private const string Sources = "污染源",

@@ -4,10 +4,10 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Exchange.Parcels;
 
-/// <summary>A parcel as a file. Opening one believes nothing of it.</summary>
-/// <param name="ManifestBytes">What the attestation is about.</param>
+/// <summary>A parcel as a zip file. Its contents are untrusted when it is opened.</summary>
+/// <param name="ManifestBytes">The bytes that the attestation covers.</param>
 /// <param name="Rows">The table, CSV with Chinese headings.</param>
-/// <param name="Attestation">That the sender's log holds the manifest.</param>
+/// <param name="Attestation">The proof that the sender's log contains the manifest.</param>
 internal sealed record ParcelZip(byte[] ManifestBytes, byte[] Rows, Attestation Attestation)
 {
     /// <summary>Most bytes of the zip, and of each member unpacked.</summary>

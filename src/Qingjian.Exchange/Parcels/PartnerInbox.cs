@@ -5,14 +5,14 @@ using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Exchange.Parcels;
 
-/// <summary>Reminds those who send parcels of each partner for which clues or results wait. Once a batch is made, its own turns take over.</summary>
+/// <summary>Reminds those who send parcels of each partner for which clues or results wait. Once a batch is made, its own inbox entries take over.</summary>
 internal sealed class PartnerInbox(ExchangeDb db, UpwardForms forms, GatherRows gather) : IInboxSource
 {
     private const string Word = "交换包";
 
     public IReadOnlyList<string> Kinds { get; } = [Word];
 
-    /// <summary>The form of a partner's batches, how many rows wait for the next, and its batch that has not left yet.</summary>
+    /// <summary>Returns the form of a partner's batches, the number of rows waiting for the next batch, and the id of its unsent batch.</summary>
     public async Task<(string Form, int Waiting, string? BatchId)> For(Partner partner, CancellationToken ct)
     {
         var next = MakeUpwardBatch.Empty(forms.For(partner), db);

@@ -21,7 +21,7 @@ internal static class ReadParcels
     );
 
     /// <param name="Imports">Its rows can be taken into the register of sources.</param>
-    /// <param name="OfPartner">Its rows are clues and results, which have entered the register by themselves.</param>
+    /// <param name="OfPartner">Its rows are clues and results, which were entered in the register automatically.</param>
     internal sealed record Contents(IReadOnlyList<string> Headings, bool Imports, Page<ParcelRow> Rows, bool OfPartner);
 
     public static readonly ListDefinition<Parcel, Row> Definition = new("交换包", Permission.ReadReports, one => one.ReceivedAt)
@@ -76,7 +76,7 @@ internal static class ReadParcels
         return TypedResults.File(file.ToArray(), "text/csv; charset=utf-8", $"{parcel.Sender}-{parcel.FormName}-第{parcel.Number}号.csv");
     }
 
-    /// <summary>Says nothing of rows that still wait for the import.</summary>
+    /// <summary>Builds the receipt for the sender, leaving out rows that still wait for the import.</summary>
     public static async Task<Outcome<FileContentHttpResult>> Receipt(
         string id,
         ExchangeDb db,

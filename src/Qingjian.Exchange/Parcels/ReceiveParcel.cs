@@ -5,7 +5,8 @@ using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Exchange.Parcels;
 
-/// <summary>接收交换包: who sent it, whether it is what he sent, and whether it is his next. A parcel that fails leaves a line in the trail.</summary>
+/// <summary>接收交换包: checks who sent the parcel, that it is unchanged, and that it is the sender's next. A parcel that fails leaves an entry in the audit
+/// log.</summary>
 internal static class ReceiveParcel
 {
     internal sealed record Request([FormField("交换包", Hint = "对方系统制成的压缩文件，不要解压")] IReadOnlyList<string> FileIds);
@@ -36,7 +37,7 @@ internal static class ReceiveParcel
         return new Received(parcel.Id);
     }
 
-    // What a partner sends enters the register by itself, with its attachments.
+    // A partner's rows are entered in the register automatically, with their attachments.
     private static async Task<Outcome<List<PartnerRow>>> Unpack(Checked came, FileStore files, CancellationToken ct)
     {
         if (came.Manifest.To is null)
@@ -89,7 +90,7 @@ internal static class ReceiveParcel
             PackedAt = said.PackedAt,
             ReceiverId = db.Caller.PersonId,
             ReceivedAt = db.Now,
-            // A partner's rows are entered by themselves, so nothing waits.
+            // A partner's rows are entered automatically, so its parcel needs no further action.
             State = said.To is null ? ParcelState.Arrived : ParcelState.Finished,
         };
         return await OutOfLine(parcel, said.Previous, db, ct) is { } gap ? gap : new Checked(parcel, zip, said);

@@ -5,7 +5,8 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Exchange.Receipts;
 
-/// <summary>上报回执: what a platform says of the rows that it was sent. Each refused one returns to its matter; read again, a receipt changes nothing.</summary>
+/// <summary>上报回执: imports a platform's response to the rows sent to it. Each refused row is returned to its matter; importing a receipt again changes
+/// nothing.</summary>
 internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRows> senders, Workflow<ReturnedRow> workflow, LiveSignals live) : IImportKind
 {
     public const string Form = "报表",
@@ -64,7 +65,7 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
             }
             if (!sent.TryGetValue(form.Name, out var rows))
                 sent[form.Name] = rows = (await sender.Read(form.Name, ct)).ToLookup(one => Plain(one.Key));
-            // A receipt may call the column as another form does.
+            // A receipt may use another form's heading for the key column.
             var title = cells.Text(form.KeyName).Length > 0 ? form.KeyName : keys.Find(key => rows.Contains(Plain(cells.Text(key)))) ?? form.KeyName;
             if (Meant(cells, title, [.. rows[Plain(cells.Text(title))]]) is not { } meant)
                 return Unchanged(cells);
@@ -100,7 +101,7 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
         return all;
     }
 
-    // Null for a row that was accepted. A word that is neither is asked about: a refusal must never pass for an acceptance.
+    // The reason for a refusal; null for an accepted row. An ambiguous result is reported as a fault, because a refusal must never be taken for an acceptance.
     private static string? ReasonOf(Cells cells)
     {
         var (result, reason) = (cells.Text(Result), cells.ReadLine(Reason, 1000));
@@ -186,14 +187,14 @@ internal sealed partial class ImportReceipts(ExchangeDb db, IEnumerable<ISentRow
     )]
     private static partial Regex Accepting();
 
-    // How far the platform has come is no reason of a refusal.
+    // Matches progress notes of the platform, which are not reasons for a refusal.
     [GeneratedRegex(
         "^((已(提交|上传|上报|受理)|(等?待|正在)(上级|平台|人工|[省市部]级)?(审核|审批|复核|处理|校验|受理|确认|入库|接收|定)中?|[尚暂]?未(审核|处理)"
             + "|(审核|审批|复核|处理|校验|排队|入库)中|(未|不予|无需|撤销)退回|请稍[后候](查询)?)[，,。！!]?){1,2}$"
     )]
     private static partial Regex Undecided();
 
-    // 未退回, 不予退回 and 未出现异常 hold a word of refusal, and are none.
+    // 未退回, 不予退回 and 未出现异常 contain a word of refusal, but are not refusals.
     private static bool Refuses(string result) => Refusing().Matches(result).Any(word => UserInput.Mention(result, word.Value) >= 0);
 
     [GeneratedRegex("失败|退回|驳回|拒|错误|异常|(不予?|未[予能被]?|没有)(成功|通过|接收|入库|合格|同意)")]

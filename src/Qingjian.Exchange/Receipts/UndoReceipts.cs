@@ -4,14 +4,14 @@ using Qingjian.Platform.Core.Undo;
 
 namespace Qingjian.Exchange.Receipts;
 
-/// <summary>All rows of a receipt change their batch.</summary>
+/// <summary>The undo rule for a batch, which is shared because every row of a receipt changes it.</summary>
 internal sealed class UndoAnsweredBatches : UndoRule
 {
     public override string Table => "exchange_upward_batch";
     public override bool Shared => true;
 }
 
-/// <summary>A batch counts the answers that are left.</summary>
+/// <summary>When receipt rows are undone, their batch recounts the answers that remain.</summary>
 internal sealed class UndoAnsweredRows(ExchangeDb db) : UndoRule
 {
     public override string Table => "exchange_upward_row";
@@ -34,7 +34,7 @@ internal sealed class UndoAnsweredRows(ExchangeDb db) : UndoRule
     }
 }
 
-/// <summary>A refusal stays once its matter was mended or sent again, also where the program saw to that.</summary>
+/// <summary>A refusal cannot be undone once its matter was corrected or sent again, even if the program did that automatically.</summary>
 internal sealed class UndoReturnedRows : UndoRule
 {
     public override string Table => "exchange_returned_row";

@@ -1,6 +1,6 @@
 namespace Qingjian.Exchange.Returns;
 
-/// <summary>Its matter has left again, with the batch of this number.</summary>
+/// <summary>Closes a returned row because its matter was sent again in the batch with the given number.</summary>
 internal sealed class CloseReturnedRow : EntityAction<ReturnedRow, string>
 {
     public override Task<Refusal?> Execute(ReturnedRow entity, string ask, UnitOfWork work)

@@ -27,7 +27,7 @@ internal static class ListReturnedRows
         ["returnedAt"] = new("退回时间"),
     };
 
-    /// <summary>What is not settled of one matter, for its page.</summary>
+    /// <summary>The unsettled refusals of one matter, for the matter's page.</summary>
     public static async Task<Ok<List<Row>>> OfMatter(string matterId, ExchangeDb db, CancellationToken ct) =>
         TypedResults.Ok(
             await db

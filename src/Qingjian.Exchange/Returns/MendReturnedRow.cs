@@ -2,7 +2,7 @@ using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Exchange.Returns;
 
-/// <summary>更正后再报: the matter goes with the next batch, also where it has not changed because the fault was the platform's.</summary>
+/// <summary>更正后再报: the matter goes with the next batch, even if it is unchanged because the fault was the platform's.</summary>
 internal sealed class MendReturnedRow : EntityAction<ReturnedRow, EmptyRequest>
 {
     public override Task<Refusal?> Guard(ReturnedRow entity, UnitOfWork work) => Task.FromResult(entity.Matter.NotFor(work.Caller));

@@ -19,7 +19,7 @@ internal enum ReturnedRowState
     Waived,
 }
 
-/// <summary>上报退回: a row that a platform has refused, before whoever can mend its matter.</summary>
+/// <summary>上报退回: a row that a platform has refused, assigned to those who can correct its matter.</summary>
 internal sealed class ReturnedRow : IStateful<ReturnedRowState>
 {
     public required string Id { get; init; }
@@ -28,7 +28,7 @@ internal sealed class ReturnedRow : IStateful<ReturnedRowState>
     /// <summary>Id of the <see cref="SentRow"/>.</summary>
     public required string RowId { get; init; }
 
-    /// <summary>Null for a row of another room's batch, as those of the credit platforms.</summary>
+    /// <summary>Null for a row of another module's batch, such as those of the credit platforms.</summary>
     public string? BatchId { get; init; }
     public required string Batch { get; init; }
     public required string FormName { get; init; }
@@ -56,7 +56,7 @@ internal sealed class ReturnedRow : IStateful<ReturnedRowState>
         );
 }
 
-/// <summary>From the receipt to the next batch.</summary>
+/// <summary>The actions on a returned row, from the receipt until the next batch.</summary>
 internal static class ReturnedRowStateMachine
 {
     public static readonly StateMachine<ReturnedRow, ReturnedRowState> Table = new StateMachine<ReturnedRow, ReturnedRowState>("returned-row", "退回事项")
@@ -64,8 +64,8 @@ internal static class ReturnedRowStateMachine
         .UserAction<ReasonRequest>("waive", "不再上报", Permission.ReportUpward, From(Open).To(Waived), guard: (row, caller) => row.Matter.NotFor(caller))
         .SystemAction<CloseReturnedRow, string>("resend", "再报", From(Open, Mended).To(Resent));
 
-    /// <summary>Why this caller may not mend a matter; null when he may. Whoever reports stands in for officers who have left,
-    /// but not for those who publish.</summary>
+    /// <summary>Refuses a caller who may not correct the matter. The reporting staff may stand in for officers who have left, but not for those who
+    /// publish.</summary>
     public static Refusal? NotFor(this ReportedMatter matter, Caller caller) =>
         (caller.May(Permission.ReportUpward) && matter.Mends != Permission.Publish)
         || (caller.May(matter.Mends) && (matter.People.Count == 0 || caller.IsAmong(matter.People)))

@@ -9,7 +9,7 @@ internal static class TokenAsPassword
     {
         if (!http.Request.Path.StartsWithSegments(ServeRequest.Root, StringComparison.OrdinalIgnoreCase))
             return next(http);
-        // Many send their password only when they are asked for it.
+        // Many clients send their password only after a Basic challenge.
         http.Response.OnStarting(() =>
         {
             if (http.Response.StatusCode == StatusCodes.Status401Unauthorized)

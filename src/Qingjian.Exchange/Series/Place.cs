@@ -27,13 +27,13 @@ internal abstract record Place(string Id, string Code, string Name, string Divis
     public abstract IReadOnlyList<Cadence> Cadences { get; }
 }
 
-/// <summary>An outlet with the loggers that speak or spoke for it.</summary>
+/// <summary>An outlet with the loggers that report or used to report for it.</summary>
 internal sealed record OutletPlace(SourceOutlet Outlet, IReadOnlyList<Station> Loggers, IReadOnlyList<PlaceFactor> Factors)
     : Place(Outlet.Id, Outlet.Code, $"{Outlet.EnterpriseName} {Outlet.Code} {Outlet.Name}", Outlet.Division, Outlet.Longitude, Outlet.Latitude, Factors)
 {
     public override IReadOnlyList<Cadence> Cadences => [Cadence.Minute, Cadence.Hour, Cadence.Day];
 
-    /// <summary>From the first to the last day on which a logger speaks for it.</summary>
+    /// <summary>The stretch from the first to the last day on which a logger reports for this outlet.</summary>
     public Stretch DaysOf(Station logger) =>
         logger
             .Bindings.Where(binding => binding.OutletId == Id)

@@ -19,7 +19,7 @@ internal sealed class Places(IStations stations, ISources sources, ISourceRules 
         return [.. known.Values.Select(each => new OutletPlace(each.Outlet, [.. loggers[each.Outlet.Id]], [.. each.Factors.Select(Registered)]))];
     }
 
-    /// <summary>None for an enterprise: the values of sites are the bureau's until it releases them.</summary>
+    /// <summary>Lists the sites. An enterprise gets none, because site values are internal to the bureau until it releases them.</summary>
     /// <param name="only">Id of the one that is wanted; null for all.</param>
     public async Task<List<Place>> Sites(string? only, CancellationToken ct)
     {
@@ -32,7 +32,7 @@ internal sealed class Places(IStations stations, ISources sources, ISourceRules 
     public bool MaySee(Station logger) =>
         logger.Division.StartsWith(caller.Current.Division, StringComparison.Ordinal) && caller.Current.Sees(logger.EnterpriseId);
 
-    /// <summary>A factor as the catalogue of HJ 212 has it; makers have codes of their own, of which nothing is known.</summary>
+    /// <summary>Looks up a factor in the catalogue of HJ 212. A manufacturer's own code is returned without name or unit.</summary>
     public PlaceFactor Known(string code) => rules.Factor(code) is { } known ? new(code, known.Name, UnitText.Shown(known.Unit)) : new(code, code, "");
 
     private PlaceFactor Registered(OutletFactor factor) => Known(factor.Code) with { Unit = UnitText.Shown(factor.Unit) };

@@ -4,8 +4,8 @@ namespace Qingjian.Exchange.Series;
 
 /// <summary>One factor of a place in one period.</summary>
 /// <param name="At">Start of the period, Beijing time.</param>
-/// <param name="Length">Nought for a sample.</param>
-/// <param name="Sent">All that a logger sent or a file said of it; null at a site.</param>
+/// <param name="Length">Zero for a sample.</param>
+/// <param name="Sent">The full reading from the logger or the imported file; null at a site.</param>
 /// <param name="Revision">How often the logger changed a value of the period.</param>
 internal sealed record Measurement(string Code, DateTimeOffset At, TimeSpan Length, decimal? Value, FactorReading? Sent = null, int Revision = 0);
 
@@ -13,7 +13,7 @@ internal sealed record Measurement(string Code, DateTimeOffset At, TimeSpan Leng
 /// <param name="Rest">What is still to be read; null at the end.</param>
 internal sealed record Portion(IReadOnlyList<Measurement> Values, Stretch? Rest);
 
-/// <summary>Reads the values of a place from either end of a stretch. Time, order and number go down to the stores.</summary>
+/// <summary>Reads the values of a place from either end of a stretch. Time range, order and limit are passed down to the stores.</summary>
 internal sealed class SeriesReader(IReadings readings, IImportedReadings imported, ISites sites, ISiteTimes times)
 {
     // The store of the loggers counts seconds from 1970.
@@ -35,7 +35,7 @@ internal sealed class SeriesReader(IReadings readings, IImportedReadings importe
         );
     }
 
-    // The series goes on over replaced loggers; where two speak at once, that of record counts. What was imported stands where none spoke.
+    // The series continues across replaced loggers; if two report at once, the logger of record wins. Imported values fill the periods that no logger reported.
     private async Task<Portion> OfOutlet(OutletPlace place, Cadence cadence, Stretch stretch, int max, bool newestFirst, CancellationToken ct)
     {
         var (kind, length) = KindOf(cadence, place.Loggers[0]);

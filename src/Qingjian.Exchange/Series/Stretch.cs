@@ -3,10 +3,10 @@ namespace Qingjian.Exchange.Series;
 /// <summary>The time from one instant until before another.</summary>
 internal readonly record struct Stretch(DateTimeOffset From, DateTimeOffset Until)
 {
-    /// <summary>The stores know no finer time.</summary>
+    /// <summary>The finest time resolution of the stores.</summary>
     public static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(1);
 
-    /// <summary>Wider than any measurement lies, and far enough from the ends of the calendar to count with.</summary>
+    /// <summary>Wide enough for any measurement, and far enough from the limits of the calendar for safe arithmetic.</summary>
     public static readonly Stretch Always = new(BeijingTime.StartOf(new(1900, 1, 1)), BeijingTime.StartOf(new(2200, 1, 1)));
 
     public bool IsEmpty => From >= Until;
@@ -20,7 +20,7 @@ internal readonly record struct Stretch(DateTimeOffset From, DateTimeOffset Unti
 
     public static Stretch Since(DateTimeOffset at) => Always with { From = Near(at) };
 
-    /// <summary>Up to an instant, and with it.</summary>
+    /// <summary>Up to and including an instant.</summary>
     public static Stretch UpTo(DateTimeOffset at) => Always with { Until = Near(at) + Tick };
 
     public static Stretch At(DateTimeOffset at) => Since(at).And(UpTo(at));
@@ -29,10 +29,10 @@ internal readonly record struct Stretch(DateTimeOffset From, DateTimeOffset Unti
 
     public Stretch And(Stretch other) => new(From > other.From ? From : other.From, Until < other.Until ? Until : other.Until);
 
-    /// <summary>Both, with what lies between them.</summary>
+    /// <summary>The smallest stretch that covers both.</summary>
     public Stretch Around(Stretch other) => new(From < other.From ? From : other.From, Until > other.Until ? Until : other.Until);
 
-    /// <summary>What is left to read for somebody who came as far as an instant.</summary>
+    /// <summary>The part that is left to read after reaching the given instant.</summary>
     public Stretch Beyond(DateTimeOffset at, bool newestFirst) => newestFirst ? this with { Until = at } : this with { From = at + Tick };
 
     private static DateTimeOffset Near(DateTimeOffset at) =>

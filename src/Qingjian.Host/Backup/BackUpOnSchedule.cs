@@ -5,8 +5,8 @@ using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>Adds a point to the library when one is due, copies it to the second place and thins both out. The points of a day share one line of the
-/// list, and the first of them is read back whole.</summary>
+/// <summary>Adds a restore point to the library when one is due, copies it to the second place and prunes both. A day's points share one line of the list, and
+/// the first of them is read back in full.</summary>
 [Job("自动备份")]
 internal sealed class BackUpOnSchedule(
     BackupBook book,
@@ -23,7 +23,7 @@ internal sealed class BackUpOnSchedule(
     public const string By = "自动";
     private static readonly TimeSpan AgainAfterFault = TimeSpan.FromHours(1);
 
-    // One run keeps to one set of folders and key, whatever is saved on the page meanwhile.
+    // One run uses one set of folders and one key, whatever is saved on the page meanwhile.
     private readonly BackupOptions set = options.Value;
 
     public async Task Run(CancellationToken ct)
@@ -96,7 +96,7 @@ internal sealed class BackUpOnSchedule(
         return (note, mismatch);
     }
 
-    // A library of its own and no mirror: what is lost or deleted in the first stays here.
+    // Copies the point to an independent library, not a mirror, so that whatever is lost or deleted in the first library survives here.
     private async Task<string?> CopyTo(string folder, BackupLibrary first, RestorePoint point, bool readBack, bool sweep, CancellationToken ct)
     {
         try
@@ -112,7 +112,7 @@ internal sealed class BackUpOnSchedule(
         }
     }
 
-    // The attempt before may have filled the disk with what no point needs. The library of another installation is refused before anything is deleted.
+    // The previous attempt may have filled the disk with pieces that no point needs. The library of another installation is refused before anything is deleted.
     private async Task Tidy(BackupLibrary library, string below, bool sweep, CancellationToken ct)
     {
         library.LastOf(await BackupContents.FirstEntry(database));
@@ -120,17 +120,17 @@ internal sealed class BackUpOnSchedule(
         {
             if (sweep)
                 library.Sweep(ct);
-            // Older points do not give way to one that was found damaged.
+            // Older points are not deleted to make room if the latest one was found damaged.
             if (await book.LastScheduled(ct) is not { Mismatch: not null })
                 library.MakeRoom(() => BackupRoom.IsShort(Path.Combine(below, set.Library), library.Pieces.Reserves), ct);
         }
         catch (DamagedBackupException)
         {
-            // A new backup matters more; thinning out names the damage.
+            // A new backup matters more; the pruning afterwards reports the damage.
         }
     }
 
-    // Old points go only while the new one is not known to be damaged.
+    // Old points are deleted only if the new one is not known to be damaged.
     private static string? Tend(BackupLibrary library, string point, bool readBack, CancellationToken ct)
     {
         var mismatch = readBack ? BackupFaults.Say(library.Check([point], mend: true, ct)) : null;

@@ -5,22 +5,22 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>What belongs into a backup beside the databases. Its parts fit together when they are taken in this order: <see cref="CopyLog"/>, the
-/// databases, <see cref="Rest"/>. A cluster has log, files and keys in its database.</summary>
+/// <summary>The contents of a backup besides the databases. The parts are consistent when taken in this order: <see cref="CopyLog"/>, the databases,
+/// <see cref="Rest"/>. A cluster stores log, files and keys in its database.</summary>
 internal sealed class BackupContents(MainDatabase database, IConfiguration settings)
 {
-    /// <summary>Where the rule files of the bureau's own lie in a backup; in a house they may lie anywhere.</summary>
+    /// <summary>Where the bureau's own rule files are in a backup; in an installation they may be anywhere.</summary>
     public const string LocalLaw = "local-law";
 
-    /// <summary>Where the keys that seal secrets lie in a backup.</summary>
+    /// <summary>Where the keys that seal secrets are stored in a backup.</summary>
     public static readonly string SealingKeys = Path.Combine("keys", "sealing");
 
-    // Of one run of the program, or copied in a way of their own.
+    // Entries that belong to one run of the program, or that are copied separately.
     private static readonly string[] Apart = ["in-use", "tmp", DatabaseDamage.Mark, FileParts.Folder, DataVerification.LogFolder, "evidence-second"];
 
     private string Folder => Path.GetFullPath(database.Folder);
 
-    /// <summary>The first entry of its evidence log tells one house from another; null while it has none.</summary>
+    /// <summary>The first entry of the evidence log, which tells one installation from another; null while the log is empty.</summary>
     public static async Task<string?> FirstEntry(MainDatabase database)
     {
         await using var connection = await database.Open(CancellationToken.None);
@@ -29,7 +29,8 @@ internal sealed class BackupContents(MainDatabase database, IConfiguration setti
         return await first.ExecuteScalarAsync() as string;
     }
 
-    /// <exception cref="DataFolderException">There is no house that may be backed up, or the backup or its key would lie where they are of no use.</exception>
+    /// <exception cref="DataFolderException">There is no installation that may be backed up, or the backup or its key would be stored where they are of no
+    /// use.</exception>
     public async Task Demand(string to, string? key)
     {
         if (File.Exists(Path.Combine(Folder, DatabaseDamage.Mark)))
@@ -46,9 +47,9 @@ internal sealed class BackupContents(MainDatabase database, IConfiguration setti
             throw new DataFolderException($"备份密钥不能放在 {around} 里，否则它会随数据一起丢失，或者随备份一起泄露。请把它移到别处，例如 /etc/qingjian。");
     }
 
-    /// <summary>The log before its rows: entries that it lacks are written again from them at the next start, but one without a row would be
-    /// nobody's.</summary>
-    /// <returns>How many entries it has.</returns>
+    /// <summary>Copies the evidence log before the database rows. Missing log entries are rewritten from the rows at the next start, but an entry without a row
+    /// would be an orphan.</summary>
+    /// <returns>The number of entries in the log.</returns>
     public async Task<long> CopyLog(string to)
     {
         if (!database.Shared)
@@ -57,8 +58,8 @@ internal sealed class BackupContents(MainDatabase database, IConfiguration setti
         return (long)(await ask.ExecuteScalarAsync())!;
     }
 
-    /// <summary>Hands over files and keys, after the rows that need them: they are only ever added.</summary>
-    /// <param name="take">Gets the name in the backup and the path in the house.</param>
+    /// <summary>Hands over files and keys. This comes after the rows that need them, because files and keys are only ever added.</summary>
+    /// <param name="take">Gets the name in the backup and the path in the installation.</param>
     public void Rest(Action<string, string> take)
     {
         string?[] others = [Setting("Evidence:SecondPlace"), Setting("Backup:WorkFolder")];
@@ -68,7 +69,7 @@ internal sealed class BackupContents(MainDatabase database, IConfiguration setti
             where entry is DirectoryInfo || !entry.Name.Contains(".db", StringComparison.Ordinal)
             from file in entry is DirectoryInfo ? Below(entry.FullName, entry.Name) : [(entry.Name, entry.FullName)]
             select file;
-        // Programs that share a database may share these keys somewhere else; in a backup they lie where a single house has them.
+        // Processes that share a database may share these keys somewhere else; a backup holds them where a single-process installation has them.
         var keys = Setting("Storage:SealingKeys") is { } elsewhere ? Below(elsewhere, SealingKeys) : [];
         foreach (var (name, path) in keys.Concat(Below(Setting("Law:LocalFolder"), LocalLaw)).Concat(own).DistinctBy(file => file.Name))
             try
@@ -77,7 +78,7 @@ internal sealed class BackupContents(MainDatabase database, IConfiguration setti
             }
             catch (FileNotFoundException) when (!File.Exists(path))
             {
-                // Half of an upload that is whole by now under another name; no row of the copy knows it.
+                // The file was a partial upload that has since been completed under another name; no row of the copy refers to it.
             }
     }
 

@@ -19,22 +19,22 @@ internal enum BackupState
     Failed,
 }
 
-/// <summary>备份 on the page. None can be downloaded: it holds the keys.</summary>
+/// <summary>The endpoints of the 备份 page. No backup can be downloaded, because it contains the keys.</summary>
 internal static class BackupEndpoints
 {
     public const int Listed = 60;
     private const int DrillsListed = 12;
 
     /// <param name="Folder">Where the page makes backups; null where it cannot.</param>
-    /// <param name="Doing">What the house is at; null for nothing.</param>
+    /// <param name="Doing">The backup task that the installation is running; null for none.</param>
     /// <param name="Backups">The newest, newest first.</param>
     /// <param name="EveryMinutes">From one scheduled backup to the next; null while there are none.</param>
-    /// <param name="Encrypted">New backups are.</param>
+    /// <param name="Encrypted">Whether new backups are encrypted.</param>
     /// <param name="Archive">Null outside a cluster.</param>
     /// <param name="Drilling">Null where no drill was made or is expected.</param>
     /// <param name="Drills">The newest, newest first.</param>
-    /// <param name="Progress">Of what is being done, if this program does it and can count it.</param>
-    /// <param name="RestoredFrom">The moment that a restored copy holds, while it only reads; null for the real system.</param>
+    /// <param name="Progress">The progress of the running task, if this process runs it and can measure it.</param>
+    /// <param name="RestoredFrom">The time of the backup behind a restored copy that is still read-only; null for the real system.</param>
     internal sealed record View(
         HealthPart Health,
         string? Folder,
@@ -50,7 +50,7 @@ internal static class BackupEndpoints
         DateTimeOffset? RestoredFrom
     );
 
-    /// <param name="BackupAt">The moment that the backup holds.</param>
+    /// <param name="BackupAt">The time of the data in the backup.</param>
     /// <param name="GoalSeconds">Two minutes for each GB, and two more.</param>
     internal sealed record DrillRow(
         string Id,
@@ -64,9 +64,9 @@ internal static class BackupEndpoints
         string? Fault
     );
 
-    /// <param name="Runs">Scheduled backups of one day that it stands for; null for one that was asked for.</param>
-    /// <param name="Added">Bytes that those wrote.</param>
-    /// <param name="There">It lies where it was put, as far as this program can see.</param>
+    /// <param name="Runs">The number of scheduled backups of one day that this row represents; null for a manual backup.</param>
+    /// <param name="Added">The bytes that those scheduled backups wrote.</param>
+    /// <param name="There">The backup is still in its folder, as far as this program can see.</param>
     internal sealed record Row(
         string Id,
         DateTimeOffset At,

@@ -3,7 +3,7 @@ using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>What went wrong, as the page says it.</summary>
+/// <summary>Describes backup faults for the page.</summary>
 internal static class BackupFaults
 {
     private const int Named = 3,
@@ -18,7 +18,7 @@ internal static class BackupFaults
             _ => fault.Message,
         };
 
-    /// <returns>Null when all is whole.</returns>
+    /// <returns>Null if the report has no faults.</returns>
     public static string? Say(IntegrityReport report) =>
         report.FaultCount == 0
             ? null

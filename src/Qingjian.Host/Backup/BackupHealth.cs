@@ -9,7 +9,7 @@ internal sealed class BackupHealth(BackupBook book, MainDatabase database, IOpti
     private static readonly TimeSpan DrillOverdue = TimeSpan.FromDays(35);
     private static readonly TimeSpan BaseOverdue = TimeSpan.FromDays(2);
 
-    // The machines of a cluster differ a little.
+    // The clocks of a cluster's machines differ a little.
     private static readonly TimeSpan ClockSlack = TimeSpan.FromMinutes(5);
 
     public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) =>
@@ -49,7 +49,7 @@ internal sealed class BackupHealth(BackupBook book, MainDatabase database, IOpti
         await book.LastGood(ct) is { OnOtherDisk: true }
         || (options.Value.Pace(database.Shared) is not null && await book.LastScheduled(ct) is { OnOtherDisk: true, Mismatch: null });
 
-    /// <returns>Null in a house that has never drilled and has no backup, or no folder for them.</returns>
+    /// <returns>Null in an installation that has never run a drill and has no backup, or no folder for backups.</returns>
     public async Task<HealthPart?> OfDrills(CancellationToken ct)
     {
         const string name = "恢复演练";

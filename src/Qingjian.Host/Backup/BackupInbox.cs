@@ -3,8 +3,8 @@ using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>From the first backup on, tells the bureau's head and every post of the administrators while the backups are not sound. Only the system
-/// administrator can see the health page, and in a small office he seldom works in that post.</summary>
+/// <summary>From the first backup on, notifies the bureau's head and every administrator post while the backups are unhealthy. Only the system administrator
+/// can see the health page, and in a small office he seldom works in that post.</summary>
 internal sealed class BackupInbox(BackupBook book, BackupHealth health, CallerContext caller, IInstallationArea area) : IInboxSource
 {
     private const string Kind = "系统";

@@ -27,13 +27,13 @@ internal sealed class BackupOptions
     /// <summary>The key itself, as the page stores it; <see cref="Key"/> wins.</summary>
     public string? Secret { get; set; }
 
-    /// <summary>Names the key of the page, also where <see cref="Secret"/> cannot be decrypted.</summary>
+    /// <summary>The number that identifies the page's key, even if <see cref="Secret"/> cannot be decrypted.</summary>
     public string? KeyNumber { get; set; }
 
-    /// <summary>From one scheduled backup to the next, at most a day. Unless it is above zero, it is ten minutes, and in a cluster a day.</summary>
+    /// <summary>The interval between scheduled backups, at most a day. If it is not above zero, it defaults to ten minutes, or a day in a cluster.</summary>
     public TimeSpan? Every { get; set; }
 
-    /// <summary>Spares the throw-away data of this project's tests and benchmarks their backups. It is no setting of an installation.</summary>
+    /// <summary>Turns off backups for the throw-away data of this project's tests and benchmarks. It is not meant for an installation.</summary>
     public bool OffForTests { get; set; }
 
     /// <summary>For unencrypted copies while a backup or a drill runs; <c>tmp</c> in the data folder unless set.</summary>
@@ -53,7 +53,7 @@ internal sealed class BackupOptions
             Folder = DefaultFolder;
     }
 
-    /// <summary>What people call a key by.</summary>
+    /// <summary>The short number by which people identify a key.</summary>
     public static string NumberOf(string fingerprint) => fingerprint[..8];
 
     /// <summary>The key in force; null where backups are not encrypted.</summary>
@@ -64,11 +64,11 @@ internal sealed class BackupOptions
     public string? FormerKeyOf(string backup) =>
         KeyNumber is { Length: > 0 } && BackupLibrary.FingerprintAt(backup) is { } key && NumberOf(key) != KeyNumber ? NumberOf(key) : null;
 
-    /// <summary>A drill does not double the database on the servers of the house unless it is told to.</summary>
+    /// <summary>A drill does not duplicate the database on the installation's servers unless it is configured to.</summary>
     public bool CanDrill(StorageKind kind) => kind == StorageKind.Embedded || DrillServer is { Length: > 0 };
 
     /// <summary>From one scheduled backup to the next; null while there are none.</summary>
-    /// <param name="cluster">Its database archives its log, and a dump of it is large.</param>
+    /// <param name="cluster">The installation is a cluster, whose database archives its log and gives a large dump.</param>
     public TimeSpan? Pace(bool cluster) =>
         string.IsNullOrEmpty(Folder) || OffForTests ? null
         : Every is { Ticks: > 0 } every ? (every < Longest ? every : Longest)

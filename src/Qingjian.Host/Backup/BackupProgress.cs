@@ -1,15 +1,15 @@
 namespace Qingjian.Host.Backup;
 
-/// <summary>How far the backup has come that this program makes or checks.</summary>
+/// <summary>The progress of the backup that this process is making or checking.</summary>
 /// <param name="checking">It is read back, not written.</param>
-/// <param name="expected">Bytes in all, about; null where nobody knows.</param>
+/// <param name="expected">The approximate total in bytes; null if unknown.</param>
 internal sealed class BackupProgress(bool checking, long? expected)
 {
     private long done;
 
     /// <param name="Checking">The backup is written and is being read back.</param>
     /// <param name="Bytes">Written or read so far.</param>
-    /// <param name="Percent">Of this stage; null where the whole is not known.</param>
+    /// <param name="Percent">The progress of this stage; null if the total is unknown.</param>
     internal sealed record View(bool Checking, long Bytes, int? Percent);
 
     public void Add(long bytes) => Interlocked.Add(ref done, bytes);

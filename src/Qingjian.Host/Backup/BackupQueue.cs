@@ -10,31 +10,31 @@ internal enum Chore
 }
 
 /// <param name="Id">Of the backup, or of the drill.</param>
-/// <param name="Folder">Where the backup lies or is to lie.</param>
-/// <param name="By">Who wants it.</param>
+/// <param name="Folder">Where the backup is stored, or is to be stored.</param>
+/// <param name="By">Who requested it.</param>
 internal sealed record BackupWish(Chore Chore, string Id, string Folder, string By);
 
-/// <summary>The one wish that the house works on. Other programs know of it by its leases, which end with the program that has it. Written down, it
-/// would be part of the backup and come back with a restore.</summary>
+/// <summary>The one backup request that the installation is working on. Other processes know of it by its leases, which end with the process that has it. If
+/// stored, the request would be part of the backup and come back with a restore.</summary>
 internal sealed class BackupQueue(Leases leases, LiveSignals live)
 {
     private const string Turn = "backup.wish";
     private volatile Taken? taken;
 
-    /// <summary>What this program has to do.</summary>
+    /// <summary>The request that this process has to carry out.</summary>
     public BackupWish? Wish => taken?.Wish;
 
     /// <summary>How far this program has come with it; null before it begins.</summary>
     public BackupProgress? Progress { get; set; }
 
-    /// <summary>What any program of the house is at; null for nothing.</summary>
+    /// <summary>The backup task that any process of the installation is running; null for none.</summary>
     public async Task<Chore?> Doing(CancellationToken ct) =>
         !await leases.IsHeld(Turn, ct) ? null
         : await leases.IsHeld(SignOf(Chore.Drill), ct) ? Chore.Drill
         : await leases.IsHeld(SignOf(Chore.Check), ct) ? Chore.Check
         : Chore.Make;
 
-    /// <returns>False while the house works on another.</returns>
+    /// <returns>False while the installation works on another request.</returns>
     public async Task<bool> Take(BackupWish wish)
     {
         if (await leases.TryTake(Turn, CancellationToken.None) is not { } lease)

@@ -2,16 +2,16 @@ using Qingjian.Host.Backup.Library;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>How much of a disk backups may take. They may use a disk of their own up to its reserve. On that of the data, and in the default folder, which
-/// nobody chose for its size, they give way before anything else has to stop.</summary>
+/// <summary>How much of a disk backups may use. On a disk of their own they may use everything but its reserve. On the data's disk, and in the default folder,
+/// which nobody chose for its size, backups are pruned before anything else has to stop.</summary>
 internal sealed class BackupRoom(Disks disks, IOptions<BackupOptions> options)
 {
     // Above the level at which strangers' uploads stop and the alarm of the disk begins.
     private const int SharedReserves = DiskReserve.TimesForStrangers + 1;
 
-    /// <summary>Makes the default folder, and demands that any other is there.</summary>
+    /// <summary>Creates the default folder; any other folder must already exist.</summary>
     /// <returns>How many times the reserve of its disk a backup leaves free.</returns>
-    /// <exception cref="DataFolderException">It is not there, as when a disk is not mounted.</exception>
+    /// <exception cref="DataFolderException">The folder does not exist, as when a disk is not mounted.</exception>
     public int Prepare(string folder)
     {
         var byDefault = folder == options.Value.DefaultFolder;

@@ -1,6 +1,7 @@
 namespace Qingjian.Host.Backup;
 
-/// <summary>The command <c>can-undo</c>: whether the version before can open the data as they are, or as the first start of this one will leave them.</summary>
+/// <summary>The command <c>can-undo</c>: whether the previous version can open the data as they are, or as the first start of this version will leave
+/// them.</summary>
 internal static class CanUndo
 {
     public static async Task<int> Run(string[] settings)
@@ -17,9 +18,9 @@ internal static class CanUndo
         return can ? 0 : 1;
     }
 
-    /// <param name="program">The version that is asked.</param>
-    /// <param name="versions">Those that worked on the data.</param>
-    /// <param name="state">Of the data, as the version that is asked sees them.</param>
+    /// <param name="program">The version of the running program.</param>
+    /// <param name="versions">The versions that have worked on the data.</param>
+    /// <param name="state">The migration state of the data, as the running version sees it.</param>
     /// <param name="shared">Other machines work on the data too.</param>
     internal static (bool Can, string Sentence) Judge(string program, IReadOnlyList<ProgramVersions.Line> versions, MigrationState state, bool shared)
     {
@@ -40,7 +41,7 @@ internal static class CanUndo
         if (last is null || last.Version != program)
             return (true, $"能：{program} 不改变数据格式，随时可以装回 {before}。");
 
-        // By count where it is known: in a cluster another machine may have migrated before this one started.
+        // Compares migration counts where they are known, because in a cluster another machine may have migrated before this one started.
         var changes = state.RanAt.Count - earlier?.Migrations ?? state.RanAt.Count(at => at >= last.Since);
         if (changes == state.RanAt.Count)
             return (true, $"这些数据由 {program} 建立，没有可以撤销的升级。");

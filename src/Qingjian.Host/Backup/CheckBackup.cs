@@ -6,12 +6,12 @@ using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>The command <c>check FOLDER</c>: holds every byte of a backup against its manifest and its log, without restoring it.</summary>
+/// <summary>The command <c>check FOLDER</c>: compares every byte of a backup with its manifest and its log, without restoring it.</summary>
 internal static class CheckBackup
 {
     public static async Task<int> Run(string folder, string[] settings)
     {
-        // Without building the house, which this machine may not have.
+        // Without building the application, since this machine may have no installation.
         using var read = new ConfigurationManager();
         read.AddJsonFile(Path.Combine(AppContext.BaseDirectory, "appsettings.json"), optional: true)
             .AddEnvironmentVariables("QINGJIAN_")
@@ -21,7 +21,7 @@ internal static class CheckBackup
         return CheckData.Say(Of(path, key, mend: false, null, CancellationToken.None), Console.Out);
     }
 
-    // The key of the page, where this machine has the house and the backup was made with that key.
+    // The key set on the page, where this machine has the installation and the backup was made with that key.
     private static async Task<BackupKey?> StoredKey(string backup, string? data, string[] settings)
     {
         if (BackupLibrary.FingerprintAt(backup) is null || !Directory.Exists(data))
@@ -31,7 +31,7 @@ internal static class CheckBackup
         return options.FormerKeyOf(backup) is null ? options.Cipher() : null;
     }
 
-    /// <summary>It lies where it was put, as far as this program can see.</summary>
+    /// <summary>Whether the backup is still in its folder, as far as this program can see.</summary>
     public static bool IsThere(BackupNote note) =>
         note.Fault is null && (File.Exists(Path.Combine(note.Folder, Manifest.Name)) || BackupLibrary.IsAt(note.Folder));
 
@@ -58,8 +58,8 @@ internal static class CheckBackup
         return points.Count > 0 ? library.Check(points, mend, ct) : throw new DataFolderException($"{path} 不是完整的备份：里面没有恢复点。");
     }
 
-    /// <summary>A plain backup.</summary>
-    /// <exception cref="DataFolderException">No whole backup lies there.</exception>
+    /// <summary>Verifies a plain backup.</summary>
+    /// <exception cref="DataFolderException">The folder contains no complete backup.</exception>
     public static IntegrityReport Of(string folder)
     {
         if (!Manifest.IsWhole(folder))

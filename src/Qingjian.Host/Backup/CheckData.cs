@@ -3,7 +3,7 @@ using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>The command <c>check</c>: holds files, rows and log of a house, which may be running, against what was signed.</summary>
+/// <summary>The command <c>check</c>: checks the files, rows and log of an installation, which may be running, against what was signed.</summary>
 internal static class CheckData
 {
     public static async Task<int> Run(string[] settings)

@@ -3,12 +3,13 @@ using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>How a command tells the page what it did.</summary>
+/// <summary>Records on the backup page what a command did.</summary>
 internal static class CommandNotes
 {
     public const string By = "命令行";
 
-    /// <summary>What was done stays done whatever happens here: data of another version take no line, and neither does a full disk.</summary>
+    /// <summary>Writes the note if possible; a failure here does not undo the command. No note is written to data of another version or to a full
+    /// disk.</summary>
     public static async Task Enter(IServiceProvider services, Func<BackupBook, Task> write)
     {
         try
@@ -23,8 +24,8 @@ internal static class CommandNotes
         }
     }
 
-    /// <summary>A backup does not contain its own line, so the restored house would take the one before for its newest. The line is no act, because the
-    /// data may be of another version and their evidence log stays as it was checked.</summary>
+    /// <summary>A backup does not contain its own row in the list of backups, so the restored installation would take the previous backup for its newest. The
+    /// row is added without an audit record, because the data may be of another version and their evidence log stays as it was checked.</summary>
     public static async Task EnterRestored(MainDatabase database, OpenedBackup backup, CancellationToken ct)
     {
         if (await database.HasTable("platform_backup", ct))

@@ -7,12 +7,12 @@ namespace Qingjian.Host.Backup;
 /// <summary>How commands learn what was set on the page.</summary>
 internal static class CommandSettings
 {
-    /// <summary>The program, not started. A sealing key that a command made would belong to whoever runs it, and the house might not be able to read it.
-    /// </summary>
+    /// <summary>Builds the application without starting it or generating keys. A sealing key created by a command would belong to whoever runs the command, and
+    /// the server might be unable to read it.</summary>
     public static WebApplication Build(string[] settings) => CompositionRoot.Build(settings, builder =>
         {
             builder.Services.PostConfigure<KeyManagementOptions>(keys => keys.AutoGenerateKeys = false);
-            // The framework would warn, in English, that it may not make one.
+            // Otherwise the framework would warn, in English, that it may not generate a key.
             builder.Logging.AddFilter("Microsoft.AspNetCore.DataProtection.KeyManagement.KeyRingProvider", LogLevel.None);
         });
 

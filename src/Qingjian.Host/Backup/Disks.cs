@@ -2,7 +2,7 @@ using Qingjian.Host.Backup.Library;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>Finds the file system and the disks on which a folder lies, as Linux reports them.</summary>
+/// <summary>Finds the file system and the disks on which a folder is stored, as Linux reports them.</summary>
 internal sealed class Disks(MainDatabase database)
 {
     /// <summary>The table of mounts.</summary>
@@ -33,7 +33,7 @@ internal sealed class Disks(MainDatabase database)
             .LastOrDefault();
     }
 
-    // Network storage is no block device, and stands for itself.
+    // Network storage is not a block device, and counts as a disk of its own.
     private IEnumerable<string> DisksOf(string device) => DisksBelow(Path.Combine(Blocks, device));
 
     private static IEnumerable<string> DisksBelow(string block)

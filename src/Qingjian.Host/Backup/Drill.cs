@@ -7,8 +7,8 @@ using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>The command <c>drill</c>: restores a backup into an empty place as <c>restore</c> does, holds it against its log as <c>check</c> does, takes
-/// the time and removes the copy. The copy never serves, so it sends nothing to anybody.</summary>
+/// <summary>The command <c>drill</c>: restores a backup into an empty place as <c>restore</c> does, verifies it against its log as <c>check</c> does, measures
+/// the time and removes the copy. The copy is never started as a server, so it sends nothing to anybody.</summary>
 internal static class Drill
 {
     /// <summary>Two minutes for each GB, and two more.</summary>
@@ -36,13 +36,13 @@ internal static class Drill
         return note.Fault is null ? 0 : 1;
     }
 
-    /// <summary>The newest good backup that lies where it was put; null for none.</summary>
+    /// <summary>The folder of the newest good backup that is still in place; null if there is none.</summary>
     public static async Task<string?> Newest(BackupBook book, BackupOptions options, CancellationToken ct) =>
         (await book.Latest(BackupEndpoints.Listed, ct))
             .Find(note => note.Mismatch is null && CheckBackup.IsThere(note) && options.FormerKeyOf(note.Folder) is null)
             ?.Folder;
 
-    /// <summary>What goes wrong is said in the note.</summary>
+    /// <summary>Runs a drill. A failure is recorded in the returned note.</summary>
     public static async Task<DrillNote> Of(
         BackupWish wish,
         MainDatabase mainDatabase,
@@ -90,7 +90,7 @@ internal static class Drill
         await using var copy = CompositionRoot.Build([], builder =>
         {
             builder.Configuration.AddInMemoryCollection(settings.AsEnumerable().Where(setting => setting.Value is not null));
-            // Every setting by which a restore would touch the living house.
+            // Every setting by which a restore would touch the live installation.
             builder.Configuration.AddInMemoryCollection(
                 new Dictionary<string, string?>
                 {
@@ -117,13 +117,13 @@ internal static class Drill
         }
         finally
         {
-            // A pooled connection would keep the room of the deleted file.
+            // A pooled connection would keep the deleted file's disk space in use.
             using var pooled = new SqliteConnection(mainDatabase.SqliteConnectionString);
             SqliteConnection.ClearPool(pooled);
         }
     }
 
-    // Most rows are no evidence, and the check of the house never reads them.
+    // Checks the database file itself, because most rows are not evidence and the integrity check never reads them.
     private static IntegrityFault? Unsound(string file) =>
         DatabaseDamage.InFile(file) is { } said ? new IntegrityFault(Path.GetFileName(file), null, $"数据库文件损坏（{said}）") : null;
 }

@@ -1,6 +1,6 @@
 namespace Qingjian.Host.Backup;
 
-/// <summary>Files copied so that they are on the disk, readable by the same people.</summary>
+/// <summary>Copies files, flushing them to disk and preserving their permissions.</summary>
 internal static class DurableCopy
 {
     /// <returns>SHA-256 of the bytes, lower-case hexadecimal.</returns>
@@ -24,7 +24,7 @@ internal static class DurableCopy
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 
-    /// <summary>Puts a file on the disk that another program wrote.</summary>
+    /// <summary>Flushes to disk a file that another program wrote.</summary>
     /// <returns>SHA-256 of the bytes.</returns>
     public static string Seal(string path)
     {

@@ -2,14 +2,14 @@ using Microsoft.Data.Sqlite;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>All SQLite files of a house as they were at one moment, while it goes on writing them.</summary>
+/// <summary>All SQLite files of an installation as they were at one moment, while the program goes on writing them.</summary>
 internal sealed class EmbeddedMoment : IDisposable
 {
     private const int Busy = 5,
         Attempts = 60;
     private readonly List<(string Name, SqliteConnection Snapshot)> files = [];
 
-    /// <summary>Waits for the moment.</summary>
+    /// <summary>Takes a consistent snapshot of all files, retrying while a file is locked.</summary>
     /// <exception cref="SqliteException">A file is locked for minutes, or cannot be read.</exception>
     public static async Task<EmbeddedMoment> Take(string folder, CancellationToken ct)
     {
@@ -25,8 +25,8 @@ internal sealed class EmbeddedMoment : IDisposable
         }
     }
 
-    // Nobody commits to two files at once. So whoever has the writer's turn at every file holds all of them still, for some milliseconds, until a snapshot
-    // of each is open. The turn of house.db is asked for last: its transactions are the longest.
+    // Nobody commits to two files at once. So holding the write lock of every file freezes all of them, for some milliseconds, until a snapshot of each is
+    // open. The lock of house.db is taken last: its transactions are the longest.
     private static EmbeddedMoment? TryTake(string folder)
     {
         var moment = new EmbeddedMoment();
@@ -36,7 +36,7 @@ internal sealed class EmbeddedMoment : IDisposable
             var names = Names(folder);
             foreach (var name in names)
                 turns.Add(Open(Path.Combine(folder, name), "BEGIN IMMEDIATE"));
-            // A month that began meanwhile has a file whose writer was not held.
+            // If a new month began meanwhile, its file was not locked, so the attempt is abandoned.
             if (!Names(folder).SequenceEqual(names))
                 return null;
             foreach (var name in names)
@@ -58,7 +58,7 @@ internal sealed class EmbeddedMoment : IDisposable
     private static List<string> Names(string folder) =>
         [.. Directory.EnumerateFiles(folder, "*.db").Select(path => Path.GetFileName(path)).OrderBy(name => name.Split('-', 2)[^1]).ThenBy(name => name)];
 
-    // Two seconds at each file: shorter than any writer of the house is willing to wait for us.
+    // Two seconds for each file: shorter than any of the program's writers will wait for this lock.
     private static SqliteConnection Open(string path, string begin)
     {
         var settings = new SqliteConnectionStringBuilder
@@ -84,8 +84,8 @@ internal sealed class EmbeddedMoment : IDisposable
         }
     }
 
-    /// <summary>Writes the files into a folder, the busiest first: a log of SQLite cannot begin anew while its snapshot is read.</summary>
-    /// <param name="wanted">Asked with the name of each.</param>
+    /// <summary>Writes the files into a folder, the busiest first, because SQLite cannot restart a file's log while its snapshot is open.</summary>
+    /// <param name="wanted">Decides by name whether a file is copied.</param>
     public void CopyTo(string folder, Func<string, bool> wanted)
     {
         for (; files is [.., var (name, snapshot)]; files.RemoveAt(files.Count - 1))
@@ -94,7 +94,7 @@ internal sealed class EmbeddedMoment : IDisposable
                     Copy(snapshot, Path.Combine(folder, name));
     }
 
-    // Whoever keeps the copy puts it on the disk; one that is only cut into pieces need never get there.
+    // The copy is not flushed. A caller that retains it must flush it; a copy that is only cut into pieces need never reach the disk.
     private static void Copy(SqliteConnection snapshot, string to)
     {
         using var copy = new SqliteConnection(new SqliteConnectionStringBuilder { DataSource = to, Pooling = false }.ToString());

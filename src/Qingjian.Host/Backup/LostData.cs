@@ -5,12 +5,12 @@ namespace Qingjian.Host.Backup;
 /// <summary>Keeps a server whose data are gone from starting as a new installation beside its own backups.</summary>
 internal static class LostData
 {
-    /// <exception cref="DataFolderException">There is no database, but a scheduled backup.</exception>
+    /// <exception cref="DataFolderException">The database is missing although a scheduled backup exists.</exception>
     public static async Task RefuseNewStart(MainDatabase database, IConfiguration settings)
     {
         var options = BackupOptions.Of(settings);
         options.UseDefaults(database.Folder, settings.GetValue<bool>("Demo:Enabled"));
-        // Beside an evidence log, the pages say that the database is lost.
+        // If an evidence log exists, the program starts and its pages report that the database is lost.
         if (
             !Directory.Exists(options.Folder)
             || Directory.Exists(Path.Combine(database.Folder, DataVerification.LogFolder))

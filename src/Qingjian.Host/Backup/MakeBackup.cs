@@ -5,8 +5,9 @@ using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>The command <c>backup</c>: copies a house, which may be running, into a new folder. What was answered before it began is in the copy, and its
-/// parts fit together. With a key the folder is a library of one point. A plain copy shows the sealing keys, so it has to be asked for.</summary>
+/// <summary>The command <c>backup</c>: copies an installation, which may be running, into a new folder. Every request answered before the backup began is in
+/// the copy, and the copy's parts are consistent. With a key the folder is a library of one restore point. A plain copy exposes the sealing keys, so it has to
+/// be requested explicitly.</summary>
 internal static class MakeBackup
 {
     private const string PlainFlag = "--plain";
@@ -51,8 +52,8 @@ internal static class MakeBackup
         return 0;
     }
 
-    /// <summary>Copies the house into a folder, given by its full path.</summary>
-    /// <returns>Size of the copy, unpacked, and entries of its evidence log.</returns>
+    /// <summary>Copies the installation into a folder, given by its full path.</summary>
+    /// <returns>The uncompressed size of the copy, and the number of entries in its evidence log.</returns>
     public static async Task<(long Bytes, long Entries)> Into(
         string to,
         MainDatabase database,

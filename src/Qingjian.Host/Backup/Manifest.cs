@@ -3,11 +3,11 @@ using System.Text.Json.Serialization;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>What a backup says of itself in <c>backup.json</c>, written last: a folder without it is no whole backup.</summary>
-/// <param name="Format">1.</param>
-/// <param name="Program">Version that made it.</param>
-/// <param name="At">All that was answered before is in it.</param>
-/// <param name="Kind">Engine of the house.</param>
+/// <summary>The description of a backup in <c>backup.json</c>. It is written last, so a folder without it is an incomplete backup.</summary>
+/// <param name="Format">The format version, currently 1.</param>
+/// <param name="Program">Version of the program that made the backup.</param>
+/// <param name="At">The backup includes every request answered before this time.</param>
+/// <param name="Kind">Database engine of the installation.</param>
 /// <param name="Files">SHA-256 of each file by its path in the backup, apart from stored files, which are named by their digest. Backups of
 /// earlier programs leave out the evidence log, which is signed.</param>
 internal sealed record Manifest(int Format, string Program, DateTimeOffset At, StorageKind Kind, SortedDictionary<string, string> Files)
@@ -23,7 +23,7 @@ internal sealed record Manifest(int Format, string Program, DateTimeOffset At, S
         Converters = { new JsonStringEnumConverter() },
     };
 
-    /// <exception cref="DataFolderException">No whole backup lies there, or one of a later format.</exception>
+    /// <exception cref="DataFolderException">The folder has no complete backup, or the backup has a newer format.</exception>
     public static Manifest Read(string folder)
     {
         var path = Path.Combine(folder, Name);
@@ -35,7 +35,7 @@ internal sealed record Manifest(int Format, string Program, DateTimeOffset At, S
         return read.Format == 1 ? read : throw new DataFolderException($"这份备份由更新的版本 {read.Program} 制作，请用那个版本恢复。");
     }
 
-    /// <summary>False when the manifest is not the one whose digest lies beside it.</summary>
+    /// <summary>False if the manifest does not match its digest file.</summary>
     public static bool IsWhole(string folder)
     {
         var (path, digest) = (Path.Combine(folder, Name), Path.Combine(folder, DigestName));

@@ -3,10 +3,10 @@ using Qingjian.Host.Backup.Library;
 namespace Qingjian.Host.Backup;
 
 /// <summary>A backup that is about to be restored: a plain folder, or a point of a library.</summary>
-/// <param name="Place">The folder or the point.</param>
-/// <param name="At">All that was answered before is in it.</param>
+/// <param name="Place">The path of the folder or of the restore point.</param>
+/// <param name="At">The backup includes every request answered before this time.</param>
 /// <param name="Bytes">Its size, unpacked.</param>
-/// <param name="Unpack">Fills a data folder, checking each file. Gives the folder in which the dump and the local rules lie.</param>
+/// <param name="Unpack">Fills a data folder, checking each file. Returns the folder that contains the dump and the local rules.</param>
 internal sealed record OpenedBackup(
     string Place,
     DateTimeOffset At,
@@ -16,8 +16,8 @@ internal sealed record OpenedBackup(
     Func<string, CancellationToken, string> Unpack
 )
 {
-    /// <summary>Of a library its newest point.</summary>
-    /// <exception cref="IOException">No whole backup lies there, or the key does not open it; said in words.</exception>
+    /// <summary>Opens the backup at the path. For a library, opens its newest restore point.</summary>
+    /// <exception cref="IOException">The path has no complete backup, or the key does not open it. The message is written for the user.</exception>
     public static OpenedBackup Of(string path, BackupKey? key)
     {
         if (!BackupLibrary.IsAt(path))

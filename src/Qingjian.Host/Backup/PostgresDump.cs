@@ -4,7 +4,7 @@ using Npgsql;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>The database by PostgreSQL's own programs. A dump is what the database was at the moment it began.</summary>
+/// <summary>Dumps and restores the database with PostgreSQL's own programs. A dump is a snapshot of the moment at which it began.</summary>
 internal static class PostgresDump
 {
     public const string Name = "postgres.dump";
@@ -16,7 +16,7 @@ internal static class PostgresDump
     public static Task Write(string database, string folder, CancellationToken ct) =>
         Run("pg_dump", database, [.. Form, "--compress=1", $"--file={Path.Combine(folder, Name)}"], null, ct);
 
-    /// <summary>Hands the dump over while it is made, uncompressed: so rows that did not change give the same bytes again.</summary>
+    /// <summary>Streams the dump while it is being made. It is uncompressed, so unchanged rows produce the same bytes again.</summary>
     /// <exception cref="UnfitStoreException">The program is missing or failed.</exception>
     public static Task Pour(string database, Action<Stream> take, CancellationToken ct) => Run("pg_dump", database, [.. Form, "--compress=0"], take, ct);
 
@@ -73,7 +73,7 @@ internal static class PostgresDump
         }
     }
 
-    // Without a file of its own the driver trusts the system's authorities. libpq does so only when it is given their file.
+    // Without a certificate file the driver trusts the system's certificate authorities. libpq does so only when it is given their file.
     private static string? RootCertificate(NpgsqlConnectionStringBuilder to) =>
         to.RootCertificate is not null || to.SslMode != SslMode.VerifyFull
             ? to.RootCertificate
@@ -87,7 +87,7 @@ internal static class PostgresDump
                 File.Exists
             );
 
-    // In the environment, where other users of the machine do not see the password.
+    // Passes the connection settings as environment variables, so that other users of the machine cannot see the password.
     internal static Dictionary<string, string?> Address(NpgsqlConnectionStringBuilder to) =>
         new()
         {

@@ -6,17 +6,17 @@ namespace Qingjian.Host.Backup;
 /// <summary>Which versions of the program worked on a data folder and since when: the file <c>versions</c> in it, a line each.</summary>
 internal static class ProgramVersions
 {
-    /// <param name="Migrations">How many it knows; null in lines of earlier programs.</param>
+    /// <param name="Migrations">The number of migrations that this version knows; null in lines written by earlier versions.</param>
     internal sealed record Line(DateTimeOffset Since, string Version, int? Migrations = null);
 
-    /// <summary>This program, e.g. <c>0.1.0+4a11b5b1…</c>.</summary>
+    /// <summary>The version of this program, e.g. <c>0.1.0+4a11b5b1…</c>.</summary>
     public static string Current { get; } = typeof(ProgramVersions).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
 
     /// <summary>Oldest first.</summary>
     public static IReadOnlyList<Line> Read(string folder) => [.. TextOf(folder).Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(LineOf)];
 
-    /// <summary>Adds this program when another one worked here last. It is on the disk before the first migration runs, so a start that is killed changes
-    /// nothing unnoted. A program that has to refuse the data does no work on them, and is left out.</summary>
+    /// <summary>Appends the current version if a different version used the folder last. The line is on disk before the first migration runs, so a killed start
+    /// leaves no unrecorded change. A version that has to refuse the data does not change them and is not recorded.</summary>
     public static void Note(string folder, DateTimeOffset since, MigrationState data)
     {
         if (data.Foreign.Count > 0 || Read(folder) is [.., var last] && last.Version == Current)

@@ -13,7 +13,7 @@ internal sealed class ReadOnlyCopy(MainDatabase database, ClockHold hold, IConfi
 
     private readonly SemaphoreSlim mutex = new(1, 1);
 
-    /// <summary>Answers 503, so that phones and connected programs keep what they wanted to send. It stands after the routing.</summary>
+    /// <summary>Answers 503, so that phones and connected programs retain their unsent data. Runs after routing.</summary>
     public static Task Guard(HttpContext http, RequestDelegate next) =>
         !http.RequestServices.GetRequiredService<RestoredCopy>().OnlyReads
         || ReadingCalls.Includes(http)
@@ -21,7 +21,8 @@ internal sealed class ReadOnlyCopy(MainDatabase database, ClockHold hold, IConfi
             ? next(http)
             : RestoredCopy.Refusal.WithStatus(StatusCodes.Status503ServiceUnavailable).ExecuteAsync(http);
 
-    /// <summary>The numbers are made safe before anything may take one. They go on from the time of day, so a held clock keeps the copy waiting.</summary>
+    /// <summary>Raises the serial numbers before any can be issued. They continue from the current time, so the copy stays read-only while the clock is on
+    /// hold.</summary>
     public async Task ReleaseIfConfirmed(CancellationToken ct)
     {
         await mutex.WaitAsync(ct);
@@ -40,7 +41,8 @@ internal sealed class ReadOnlyCopy(MainDatabase database, ClockHold hold, IConfi
         }
     }
 
-    // A second place on another disk outlives the original. What that signed after the backup is lost, and the log could never go on beside it.
+    // The second checkpoint folder, on another disk, survives the original installation. Entries signed after the backup are lost, so the restored log could
+    // never continue from those checkpoints.
     private void SetCheckpointsAside(DateTimeOffset backupAt)
     {
         if (settings.GetSection("Evidence").Get<LogOptions>()?.GivenPlaceOf(database) is not { } place || !Directory.Exists(place))

@@ -5,7 +5,8 @@ namespace Qingjian.Host.Backup;
 /// <summary>The requests that change nothing, which a restored copy answers too.</summary>
 internal static class ReadingCalls
 {
-    /// <summary>Searches, previews and checks whose question does not fit into an address. The tests check that they leave no audit record.</summary>
+    /// <summary>Searches, previews and checks that use POST because their input does not fit into a URL. The tests check that they leave no audit
+    /// record.</summary>
     public static readonly FrozenSet<string> Posts =
     [
         "POST /api/calendar/preview",

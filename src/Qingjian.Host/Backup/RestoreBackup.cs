@@ -45,7 +45,8 @@ internal static class RestoreBackup
         return 0;
     }
 
-    /// <summary>Fills the house of a program that was built and not started. Unless log and database are intact, no program starts on it.</summary>
+    /// <summary>Restores the data into an application that is built but not started. Unless the log and the database are intact, no program can start on the
+    /// restored data.</summary>
     public static async Task<VerificationReport> Into(WebApplication app, OpenedBackup backup, TextWriter output, CancellationToken ct)
     {
         var database = app.Services.GetRequiredService<MainDatabase>();
@@ -72,7 +73,7 @@ internal static class RestoreBackup
             DataVerification.Run(database.Folder, [], null, "", [], report);
         if (report.Verdict != Verdict.Intact || database.Damage.Check(database.Kind))
             return report;
-        // Before the folder can be started, so that a kill leaves no copy that passes for the real system.
+        // Write the mark before the folder becomes startable, so that a killed restore leaves no copy that looks like the real system.
         await RestoreMark.Leave(database, backup.At, app.Services.GetRequiredService<TimeProvider>().GetUtcNow(), ct);
         File.Delete(marker);
         return report;
@@ -88,7 +89,7 @@ internal static class RestoreBackup
             throw new UnfitStoreException("PostgreSQL 数据库里已经有表。请新建一个空数据库，写进 Storage:ConnectionString。");
     }
 
-    // The bureau's own rules belong to its judgements. Rules that lie there already may be newer: they are left.
+    // Restores the bureau's local rules, on which its judgements depend. Rules already in the target folder may be newer and are left untouched.
     private static void RestoreLocalLaw(string from, string? to, TextWriter output)
     {
         var kept = Path.Combine(from, BackupContents.LocalLaw);

@@ -1,7 +1,7 @@
 namespace Qingjian.Host.Backup;
 
-/// <summary>A restore leaves a mark in the data, with which they only read. Once it is confirmed, the program sees to it that the numbers given since
-/// the backup are not given again.</summary>
+/// <summary>A restore leaves a mark in the data, which makes them read-only. Once the restore is confirmed, the program ensures that numbers issued since the
+/// backup are not issued again.</summary>
 /// <remarks>A restore runs no migrations, so the mark is a row of <c>platform_inbox</c>, which every version has and in which older ones ignore it. Its
 /// <c>fact_id</c> is the instant of the backup. <c>scripts/debian/cluster/archive.sh</c> writes the same row.</remarks>
 internal static class RestoreMark
@@ -54,7 +54,7 @@ internal static class RestoreMark
             ct
         );
         await database.Execute("INSERT INTO matters_fonds_check (id) SELECT id FROM matters_archive_fonds WHERE TRUE ON CONFLICT DO NOTHING", ct);
-        // The restore could not number the line that it entered for its backup, because older data have no such column.
+        // The restore could not set the position of the row that it added for its backup, because older data have no such column.
         await database.Execute(
             "UPDATE platform_backup SET position = (SELECT max(position) + 1 FROM platform_backup) WHERE position = 0 AND at = @p0",
             ct,

@@ -4,7 +4,7 @@ using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>Does what the <see cref="BackupQueue"/> holds. A backup that it makes is checked at once.</summary>
+/// <summary>Runs the task waiting in the <see cref="BackupQueue"/>. A new backup is checked at once.</summary>
 [Job("执行已发起的备份、核验和恢复演练")]
 internal sealed class RunBackups(
     BackupQueue queue,

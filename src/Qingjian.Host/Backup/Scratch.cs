@@ -2,7 +2,7 @@ using Qingjian.Host.Backup.Library;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>An empty private folder for the time of a backup or a drill. What a killed one left is removed by the next.</summary>
+/// <summary>An empty private folder for the duration of a backup or a drill. Folders left by a killed run are removed by the next run.</summary>
 internal sealed class Scratch : IDisposable
 {
     private const string Held = ".held";

@@ -3,11 +3,11 @@ using Qingjian.Host.Backup.Library;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>Puts one moment of a running house into a library. A file that was not touched since the point before is not read, and of one that was only
-/// the new pieces are written.</summary>
+/// <summary>Adds a restore point of a running installation to a library. A file that is unchanged since the previous point is not read, and of a changed file
+/// only the new pieces are written.</summary>
 internal sealed class TakePoint
 {
-    // Times of files are coarse: one that is younger than this may be written again under the same.
+    // File times are coarse: a file younger than this may be written again without its time changing.
     private static readonly TimeSpan Settled = TimeSpan.FromSeconds(2);
     private readonly List<PointFile> files = [];
     private readonly Dictionary<string, string?> stamps = [];
@@ -19,7 +19,7 @@ internal sealed class TakePoint
     private TakePoint(PieceStore pieces, RestorePoint? last, DateTime began, CancellationToken ct) =>
         (this.pieces, before, this.began, this.ct) = (pieces, last?.Files.ToDictionary(file => file.Name) ?? [], began, ct);
 
-    /// <returns>The point with its name, and the entries of its evidence log.</returns>
+    /// <returns>The point, its name, and the number of entries in its evidence log.</returns>
     public static async Task<(string Name, RestorePoint Point, long Entries)> Into(
         BackupLibrary library,
         MainDatabase database,
@@ -54,7 +54,8 @@ internal sealed class TakePoint
         return (library.Add(point, ct), point, entries);
     }
 
-    // On PostgreSQL the rows outlive the data folder, and a program that starts on an empty one makes new keys. Its points would hide the whole ones.
+    // On PostgreSQL the rows outlive the data folder, and a program that starts on an empty folder makes new keys. Its restore points would hide the complete
+    // ones.
     private bool HasLostAllKeys() =>
         before.Keys.Where(name => name.StartsWith(BackupContents.SealingKeys, StringComparison.Ordinal)).ToHashSet() is { Count: > 0 } keys
         && !files.Exists(file => keys.Contains(file.Name));
@@ -66,7 +67,8 @@ internal sealed class TakePoint
         moment.CopyTo(to, name =>
         {
             ct.ThrowIfCancellationRequested();
-            // The log first: what leaves it between the two looks shows in the file. An empty one is made by every reader.
+            // Inspect the write-ahead log first: data that leave it between the two inspections then show in the database file. An empty log is ignored,
+            // because every reader creates one.
             var log = new FileInfo(Path.Combine(folder, $"{name}-wal")) is { Exists: true, Length: > 0 } filled ? filled : null;
             var file = new FileInfo(Path.Combine(folder, name));
             if (Unchanged(name, log is null ? [file] : [log, file]))
@@ -76,7 +78,7 @@ internal sealed class TakePoint
         });
     }
 
-    // Takes the file over from the point before, if it can.
+    // Reuses the file's entry from the previous point if the file is unchanged.
     private bool Unchanged(string name, FileInfo[] parts)
     {
         var settled = parts.All(part => part.Exists && part.LastWriteTimeUtc < began - Settled);

@@ -4,8 +4,8 @@ using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup;
 
-/// <summary>A manual backup is written under the name <c>FOLDER.unfinished</c> and gets its own name only when it is whole. One that fails is removed.
-/// What a killed one left in the backup folder is removed by the schedule, which enters it as failed.</summary>
+/// <summary>A manual backup is written as <c>FOLDER.unfinished</c> and renamed only when it is complete. A failed backup is removed. The schedule removes what
+/// a killed backup left in the backup folder, and records that backup as failed.</summary>
 internal sealed class UnfinishedBackup : IDisposable
 {
     private const string Suffix = ".unfinished",
@@ -29,8 +29,8 @@ internal sealed class UnfinishedBackup : IDisposable
     /// <summary>Where to write.</summary>
     public string Folder { get; }
 
-    /// <summary>Removes those of a backup folder that nobody writes any more.</summary>
-    /// <returns>A line of the list for each.</returns>
+    /// <summary>Removes the unfinished backups in a backup folder that no process is writing any more.</summary>
+    /// <returns>An entry for the list of backups for each one removed.</returns>
     public static IEnumerable<BackupNote> Clear(string? below, DateTimeOffset now)
     {
         foreach (var mark in Directory.Exists(below) ? Directory.GetFiles(below, $"*{Suffix}{Lock}", new EnumerationOptions()) : [])

@@ -1,12 +1,12 @@
 namespace Qingjian.Host.Damage;
 
-/// <summary>Finds damage in rows that nobody reads, while the backups from before it are still kept.</summary>
+/// <summary>Finds damage in rows that nobody reads, while backups from before the damage still exist.</summary>
 [Job("检查数据库是否损坏")]
 internal sealed class CheckDatabase(MainDatabase database) : IRecurringJob
 {
     public Task Run(CancellationToken ct) => database.Kind == StorageKind.Postgres ? ReadTables(ct) : Task.Run(() => database.Damage.Check(database.Kind), ct);
 
-    // Packets and readings lie in partitions, and have a check of their own.
+    // Skips partitions: they store packets and readings, which have a check of their own.
     private async Task ReadTables(CancellationToken ct)
     {
         const string tables =
@@ -15,7 +15,7 @@ internal sealed class CheckDatabase(MainDatabase database) : IRecurringJob
         {
             foreach (var table in await database.Rows(tables, row => row.GetString(0), ct))
             {
-                // No index holds ctid, so each page of the table is read.
+                // No index contains ctid, so every page of the table is read.
                 await using var read = database.Postgres.CreateCommand($"SELECT count(ctid) FROM {table}");
                 read.CommandTimeout = 0;
                 await read.ExecuteScalarAsync(ct);

@@ -1,6 +1,6 @@
 namespace Qingjian.Host.Damage;
 
-/// <summary>What a program with a damaged database answers. The page stands by itself, because nobody can sign in.</summary>
+/// <summary>The response to requests while the database is damaged. The page is self-contained, because nobody can sign in.</summary>
 internal static class DamageNotice
 {
     private static readonly string Page = $"""

@@ -2,15 +2,15 @@ using Qingjian.Evidence.Verification;
 
 namespace Qingjian.Host.Damage;
 
-/// <summary>Once the database is found damaged, all background work ends, the gateway included, and every request is answered with a notice. Loggers and
-/// phones keep what is not answered.</summary>
+/// <summary>Once the database is found damaged, all background work ends, the gateway included, and every request is answered with a notice. Loggers and phones
+/// retain their unacknowledged data.</summary>
 internal sealed class StopOnDamage(MainDatabase database, List<IHostedService> running, IOptions<HostOptions> host, ILogger<StopOnDamage> log)
     : IHostedLifecycleService
 {
-    /// <summary>How long a start waits for the check of the database. That of a large one goes on beside the program.</summary>
+    /// <summary>How long startup waits for the database check. The check of a large database continues in the background.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 
-    /// <summary>Takes over every hosted service that is registered so far. None of them starts on a database that is known to be damaged.</summary>
+    /// <summary>Wraps every hosted service registered so far, so that none starts on a database that is known to be damaged.</summary>
     public static void AddTo(IServiceCollection services)
     {
         List<IHostedService> running = [];
@@ -33,7 +33,7 @@ internal sealed class StopOnDamage(MainDatabase database, List<IHostedService> r
         return database.Damage.IsFound;
     }
 
-    /// <summary>Whether the database has no tables although the evidence log beside it has entries. It would pass for that of a new installation.</summary>
+    /// <summary>Whether the database has no tables although the evidence log has entries. Such a database would be mistaken for a new installation.</summary>
     public static async Task<bool> IsLost(MainDatabase database)
     {
         var log = new FileInfo(Path.Combine(database.Folder, DataVerification.LogFolder, "entries.jsonl"));
@@ -62,12 +62,12 @@ internal sealed class StopOnDamage(MainDatabase database, List<IHostedService> r
 
     public Task StoppedAsync(CancellationToken ct) => Task.CompletedTask;
 
-    // All at once, so that one that is slow to end keeps no other writing.
+    // Stops all services in parallel, so that a slow service does not delay stopping the others.
     private async Task StopWhenFound()
     {
         await database.Damage.Found;
         log.LogCritical("{Notice}", DatabaseDamage.Refusal.Message);
-        // The host would take the end of a service for a crash, and stop the pages too.
+        // The host would treat a service that ends as a crash, and stop serving the pages too.
         host.Value.BackgroundServiceExceptionBehavior = BackgroundServiceExceptionBehavior.Ignore;
         await Task.WhenAll(running.Select(service => Task.Run(() => service.StopAsync(CancellationToken.None))));
     }

@@ -1,10 +1,10 @@
 namespace Qingjian.Host.Demo;
 
-/// <summary>The time of a demo city while its last weeks are played. It can only be moved forward, and once it has reached the real time it stays there.
-/// Only the command <c>demo</c> makes one, and only the simulator that it started moves it.</summary>
+/// <summary>The clock of a demo city while its recent weeks are simulated. It only moves forward, and once it has reached the real time it follows that. Only
+/// the command <c>demo</c> creates this clock, and only that command's simulator advances it.</summary>
 internal sealed class DemoClock : TimeProvider
 {
-    // The longest matter takes 35 working days, and the Spring Festival may lie among them.
+    // The longest matter takes 35 working days, which may span the Spring Festival.
     private static readonly TimeSpan Past = TimeSpan.FromDays(70);
 
     // The matters are written for the Code.
@@ -19,7 +19,7 @@ internal sealed class DemoClock : TimeProvider
 
     public DateTimeOffset Present => real.GetUtcNow();
 
-    /// <summary>Null wherever anything may be stored already, and where no demo city is made.</summary>
+    /// <summary>Returns null if data may already be stored, or if the demo is not enabled.</summary>
     public static DemoClock? ForFirstStart(IConfiguration settings, TimeProvider real) =>
         settings.GetValue<bool>("Demo:Enabled")
         && settings.GetSection("Storage").Get<StorageOptions>() is { Kind: StorageKind.Embedded, Folder: var folder }

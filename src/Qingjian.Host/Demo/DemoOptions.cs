@@ -3,13 +3,13 @@ namespace Qingjian.Host.Demo;
 /// <summary>The demonstration (section <c>Demo</c>).</summary>
 public sealed class DemoOptions
 {
-    /// <summary>Seeds the demo city into an empty house and shows its accounts on the sign-in page.</summary>
+    /// <summary>Seeds the demo city into an empty installation and shows its accounts on the sign-in page.</summary>
     public bool Enabled { get; set; }
 
     /// <summary>File of the invented city.</summary>
     public string City { get; set; } = "demo/city.json";
 
-    /// <summary>The program that plays the city's loggers and people for the command <c>demo</c>.</summary>
+    /// <summary>The program that simulates the city's loggers and people for the command <c>demo</c>.</summary>
     public string Simulator { get; set; } = "qj-simulator";
 
     /// <summary>Days of data that the loggers send first.</summary>

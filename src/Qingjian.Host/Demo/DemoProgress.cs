@@ -3,7 +3,7 @@ namespace Qingjian.Host.Demo;
 /// <summary>How far the command <c>demo</c> has filled its city. Without that command there is nothing to wait for.</summary>
 internal sealed class DemoProgress
 {
-    /// <param name="Open">False while the past weeks are played, in which no session would last.</param>
+    /// <param name="Open">False while the past weeks are simulated, when any session would expire.</param>
     /// <param name="Percent">100 when all data have been entered.</param>
     internal sealed record View(bool Open, int Percent);
 

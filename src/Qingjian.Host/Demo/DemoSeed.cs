@@ -8,7 +8,7 @@ using Qingjian.Registry;
 
 namespace Qingjian.Host.Demo;
 
-/// <summary>What the server itself puts into a demo city. Each part is left out where it is there already.</summary>
+/// <summary>The data that the server itself seeds into a demo city. Parts that already exist are skipped.</summary>
 internal static class DemoSeed
 {
     private const string Division = "611000";
@@ -26,7 +26,7 @@ internal static class DemoSeed
             await RecentDays(app, hasPlayed: false);
     }
 
-    /// <summary>All that is counted back from today, and therefore waits for the real time.</summary>
+    /// <summary>Seeds the data that are dated relative to today, and therefore must wait until the clock has reached the real time.</summary>
     public static async Task RecentDays(WebApplication app, bool hasPlayed)
     {
         await app.Services.SeedDemoMeters(CityFile(app), CancellationToken.None);

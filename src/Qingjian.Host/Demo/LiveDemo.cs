@@ -2,10 +2,10 @@ using System.Diagnostics;
 
 namespace Qingjian.Host.Demo;
 
-/// <summary>The command <c>demo</c>: the demo city with its loggers and people, on this machine alone and apart from any other house.</summary>
+/// <summary>The command <c>demo</c>: the demo city with its loggers and people, on this machine alone and apart from any other installation.</summary>
 internal static class LiveDemo
 {
-    // They win over what is set for the bureau's own house, and lose to what is typed.
+    // These settings override those of the bureau's own installation, and are overridden by the command line.
     private static string[] Settings =>
         [
             "--Demo:Enabled=true",
@@ -24,7 +24,7 @@ internal static class LiveDemo
             "--Gateway:MostPerAddress=20000",
             // A month of history would take minutes at the rate that is allowed to a real logger.
             "--Gateway:PacketBurst=20000",
-            // The password stands on the sign-in page, and the city's people sign in again on each day that is played.
+            // The password is shown on the sign-in page, and the city's people sign in again on each simulated day.
             "--SignIn:PasswordRounds=10000",
             "--Logging:LogLevel:Default=Warning",
         ];
@@ -63,7 +63,7 @@ internal static class LiveDemo
         );
         if (city is not null)
             Console.WriteLine(past is null ? "现在就可以登录，今天的数据会陆续出现。" : "正在办理演示城市最近几周的事项，办完就可以登录。登录页上有进度。");
-        // Before the house: its people would complain of closed doors.
+        // Stop the simulator before the server: otherwise its simulated people would report failed connections.
         var stopping = app.Lifetime.ApplicationStopping;
         stopping.Register(() => city?.Kill(entireProcessTree: true));
         await Task.WhenAll(Follow(), app.WaitForShutdownAsync());
@@ -101,7 +101,7 @@ internal static class LiveDemo
                 else
                 {
                     await log.WriteLineAsync(line);
-                    // An older simulator knows no past.
+                    // An older simulator does not simulate the past weeks.
                     if (!plays)
                         await Arrive();
                     if (line.Contains("demo city is ready", StringComparison.Ordinal))
@@ -154,7 +154,7 @@ internal static class LiveDemo
             demo.MoreLoggers.ToString(CultureInfo.InvariantCulture),
             "--with-demo",
         ];
-        // Built and not installed it has no runtime of its own: whatever runs this program runs it too.
+        // A simulator that is built but not installed has no runtime of its own, so it is run by the host executable of this program.
         var start = program.EndsWith(".dll", StringComparison.Ordinal)
             ? new ProcessStartInfo(Environment.ProcessPath!, [program, .. asked])
             : new ProcessStartInfo(program, asked);

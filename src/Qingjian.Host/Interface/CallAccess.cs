@@ -6,7 +6,7 @@ using Qingjian.Registry;
 
 namespace Qingjian.Host.Interface;
 
-/// <summary>Says of each call who may make it, from the same rule by which it is guarded.</summary>
+/// <summary>Documents who may make each call, using the same access rule that guards the call.</summary>
 internal static class CallAccess
 {
     private const string Token = "token",

@@ -3,10 +3,11 @@ using Microsoft.OpenApi;
 
 namespace Qingjian.Host.Interface;
 
-/// <summary>Examples of what is sent and answered, made from the schemas: so none can fall behind. They show the form; their ids name nothing.</summary>
+/// <summary>Generates examples of requests and responses from the schemas, so they are never out of date. They only show the format; their ids refer to
+/// nothing.</summary>
 internal sealed class Examples
 {
-    // Lists further down stay empty: the file of a case would fill pages.
+    // Lists nested deeper than this stay empty; otherwise the example of a case file would fill pages.
     private const int DeepestList = 3;
 
     private readonly OpenApiDocument document;
@@ -28,7 +29,7 @@ internal sealed class Examples
         }
     }
 
-    // Many calls answer alike: their example stands once, under the name of its schema.
+    // Many calls share a schema, so their example is stored once, under the schema's name.
     private void Give(OpenApiMediaType json, IOpenApiSchema schema)
     {
         if (schema is not OpenApiSchemaReference { Reference.Id: { } name })
@@ -41,12 +42,12 @@ internal sealed class Examples
         json.Examples = new Dictionary<string, IOpenApiExample> { ["example"] = new OpenApiExampleReference(name, document) };
     }
 
-    /// <param name="asked">What the form says of the field, where people fill it in.</param>
+    /// <param name="asked">The form metadata of the field, if people fill it in on a form.</param>
     private JsonNode? Of(IOpenApiSchema schema, string field, JsonNode? asked, int depth)
     {
         if (schema is OpenApiSchemaReference { Reference.Id: { } name })
         {
-            // What holds its own kind does so in a list or in a field that may be empty.
+            // Stop at a recursive reference. It is always in a list or in a nullable field, so it can be left out.
             if (!within.Add(name))
                 return null;
             var example = Of(schemas[name], field, asked, depth);

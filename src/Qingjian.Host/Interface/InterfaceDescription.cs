@@ -106,10 +106,10 @@ internal static class InterfaceDescription
                 // An amount of money is written as a number of yuan.
                 if ((plain ?? type) == typeof(Money))
                     (schema.Type, schema.Format) = (plain is null ? JsonSchemaType.Number : JsonSchemaType.Number | JsonSchemaType.Null, "double");
-                // One schema serves a word that must be there and one that may be missing; which it is stands where the schema is used.
+                // One schema serves both the required and the nullable form of an enum; nullability is stated where the schema is used.
                 if (plain is { IsEnum: true } && context.DocumentName == Name)
                     schema.Enum = WordsOf(plain);
-                // What is only read is taken for nullable, because nothing says that it cannot be set to null.
+                // The framework treats a read-only property as nullable, because nothing says that it cannot be set to null.
                 if (context.JsonPropertyInfo is { Set: null, IsGetNullable: false })
                     schema.Type &= ~JsonSchemaType.Null;
                 if (context.JsonPropertyInfo?.AttributeProvider?.GetCustomAttributes(typeof(AllowedValuesAttribute), false) is [AllowedValuesAttribute known])
@@ -135,7 +135,7 @@ internal static class InterfaceDescription
         );
     }
 
-    // There are some 1,500 columns, and most say little.
+    // Omits default values: there are some 1,500 columns, and most set few properties.
     private static readonly JsonSerializerOptions Brief = new(JsonSerializerOptions.Web)
     {
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
@@ -157,11 +157,11 @@ internal static class InterfaceDescription
         return Task.CompletedTask;
     }
 
-    // Words of states and kinds for people; the pages show these and keep no list of their own.
+    // Adds an extension, such as the display names of states and kinds. The pages show these and have no list of their own.
     private static void Add(IDictionary<string, IOpenApiExtension> to, string name, object words) =>
         to[name] = new JsonNodeExtension(JsonSerializer.SerializeToNode(words, JsonSerializerOptions.Web)!);
 
-    // Queries are written like bodies: camelCase names, and for an enumeration the words it takes.
+    // Describes query parameters like body fields: camelCase names, and the allowed values of an enumeration.
     private static void Speak(OpenApiParameter parameter, Type? type)
     {
         parameter.Name = JsonNamingPolicy.CamelCase.ConvertName(parameter.Name!);
@@ -173,7 +173,7 @@ internal static class InterfaceDescription
 
     private static List<JsonNode> WordsOf(Type words) => [.. Enum.GetNames(words).Select(name => (JsonNode)JsonNamingPolicy.CamelCase.ConvertName(name))];
 
-    // The house writes every field of an answer, empty ones too. What is sent may lack those with a value of their own.
+    // The program writes every field of a response, empty ones too. A request may omit fields that have a default.
     private static void AnswersAreWhole(OpenApiDocument document)
     {
         var schemas = document.Components?.Schemas ?? new Dictionary<string, IOpenApiSchema>();
@@ -203,7 +203,7 @@ internal static class InterfaceDescription
         }
     }
 
-    // By default every nested record called Request or View would share one schema, silently the first one met.
+    // By default all nested records called Request or View would silently share the schema of the first one found.
     private static string? NameOf(JsonTypeInfo type)
     {
         var plain = Nullable.GetUnderlyingType(type.Type) ?? type.Type;

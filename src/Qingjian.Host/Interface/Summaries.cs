@@ -2,7 +2,8 @@ using Microsoft.OpenApi;
 
 namespace Qingjian.Host.Interface;
 
-/// <summary>Each route says what it does with <c>WithSummary</c>. This names an export after its list, and the groups after <c>groups.txt</c>.</summary>
+/// <summary>Each route describes itself with <c>WithSummary</c>. This class derives an export's summary from that of its list, and takes group descriptions
+/// from <c>groups.txt</c>.</summary>
 internal static class Summaries
 {
     private const string Lists = "列出",

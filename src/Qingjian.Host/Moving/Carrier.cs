@@ -3,12 +3,13 @@ using Npgsql;
 
 namespace Qingjian.Host.Moving;
 
-/// <summary>One pass of a move. The sums of a part are committed with its rows, so a pass that was killed goes on behind its last part.</summary>
+/// <summary>Copies the tables in one pass of a move to PostgreSQL. The checksums of a part are committed with its rows, so a killed pass resumes after its last
+/// committed part.</summary>
 internal sealed class Carrier(NpgsqlConnection target, TextWriter output) : ITableCopier
 {
     private const string Carried = $"{MoveMarks.Schema}.carried";
 
-    /// <summary>Makes the mark of a move under way, and the table of what was carried.</summary>
+    /// <summary>Creates the schema that marks a move in progress, and the table that records what was copied.</summary>
     public const string Schema = $"""
         CREATE SCHEMA {MoveMarks.Schema};
         CREATE TABLE {Carried} (part TEXT NOT NULL, stamp TEXT, name TEXT NOT NULL, count BIGINT NOT NULL, sum TEXT NOT NULL);
@@ -21,7 +22,7 @@ internal sealed class Carrier(NpgsqlConnection target, TextWriter output) : ITab
 
     public NpgsqlConnection Target => target;
 
-    /// <summary>What each table holds of all parts so far, as it was read from the new database.</summary>
+    /// <summary>Row count and checksum of each table over all parts so far, as read from the new database.</summary>
     public SortedDictionary<string, RowSum> Tables { get; } = new(StringComparer.Ordinal);
 
     public void Part(string name, string? stamp, Action carry)

@@ -3,12 +3,12 @@ using Microsoft.Data.Sqlite;
 
 namespace Qingjian.Host.Moving;
 
-/// <summary>The tables of <c>house.db</c> as they stand at one moment, whichever its schema names.</summary>
+/// <summary>Copies every table in the schema of <c>house.db</c>, from one consistent snapshot.</summary>
 internal sealed class CopyMainTables(ITableCopier carrier, SqliteConnection source)
 {
     private const int Slices = 4096;
 
-    // The new database has run migrations of its own, its programs report for themselves, and it makes its own index of the searched words.
+    // The new database has run its own migrations, its programs register themselves, and it builds its own search index.
     private static readonly string[] LeftBehind = ["platform_migration", "platform_program", "platform_beat"];
 
     public static void Run(ITableCopier carrier, MainDatabase database)
@@ -19,8 +19,8 @@ internal sealed class CopyMainTables(ITableCopier carrier, SqliteConnection sour
         carrier.Part("house.db", null, new CopyMainTables(carrier, source).Carry);
     }
 
-    // Triggers would add once more what is carried anyway. Foreign keys are taken off and put on again, which checks each row once and needs no order
-    // of tables, not even for a circle. All of it is one transaction.
+    // Triggers are disabled, because they would duplicate rows that are copied anyway. Foreign keys are dropped and recreated, which checks each row once and
+    // needs no table order, even with circular references. Everything runs in one transaction.
     private void Carry()
     {
         var tables = Texts(
@@ -53,7 +53,7 @@ internal sealed class CopyMainTables(ITableCopier carrier, SqliteConnection sour
         var all = Ask(source, $"SELECT name, pk, type GLOB '*INT*' FROM pragma_table_info('{table}')")
             .Select(row => (Name: $"\"{row[0]}\"", InKey: row[1] is not 0L, Whole: row[2] is 1L))
             .ToList();
-        // Of the key, the number that spreads the rows most; else its last text.
+        // Slice by the integer key column with the widest range, or else by the last text column of the key.
         var (first, spread) = all.Where(column => column.InKey)
             .Select(column =>
                 (column.Name, Spread: column.Whole ? Number($"SELECT (SELECT max({column.Name}) FROM {table}) - min({column.Name}) FROM {table}") : 0)
@@ -65,7 +65,7 @@ internal sealed class CopyMainTables(ITableCopier carrier, SqliteConnection sour
         return new TableRows(table, columns, () => Ask(source, $"SELECT {string.Join(", ", columns)} FROM {table}")) { Width = 1 + spread / Slices };
     }
 
-    // A number that was given once is never given again, even where its row is gone: somebody's cursor may stand behind it.
+    // An id that was issued once is never reused, even if its row is gone: a reader's cursor may already be past it.
     private void SetSequences(List<string> tables)
     {
         const string counting = """

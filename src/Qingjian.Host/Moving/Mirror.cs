@@ -4,8 +4,8 @@ using NpgsqlTypes;
 
 namespace Qingjian.Host.Moving;
 
-/// <summary>Makes a table hold a cargo. Both are summed in slices, those that differ are written anew and read back. So it does not matter what the table
-/// held before: nothing, what an earlier pass brought, or what a migration put there.</summary>
+/// <summary>Makes a target table match the source rows. Both sides are checksummed in slices, and slices that differ are rewritten and read back. So the table
+/// may start empty, or with rows from an earlier pass or a migration.</summary>
 internal sealed class Mirror(NpgsqlConnection target, TableRows tableRows, Action step)
 {
     private static readonly Dictionary<string, NpgsqlDbType> Known = new(StringComparer.Ordinal)
@@ -25,10 +25,10 @@ internal sealed class Mirror(NpgsqlConnection target, TableRows tableRows, Actio
     private readonly string columns = string.Join(", ", tableRows.Columns);
     private NpgsqlDbType[] types = [];
 
-    /// <summary>Columns in which a character U+0000 stood, which no text of PostgreSQL can hold.</summary>
+    /// <summary>Columns that contained the character U+0000, which PostgreSQL cannot store in text.</summary>
     public SortedSet<string> Replaced { get; } = new(StringComparer.Ordinal);
 
-    /// <returns>What the table holds of the cargo, as it was read from there, and how many rows were written.</returns>
+    /// <returns>The count and checksum of the copied rows as read from the target, and how many rows were written.</returns>
     public (RowSum Held, long Written) Run()
     {
         var held = Sums(Read(tableRows.Scope));
@@ -67,7 +67,7 @@ internal sealed class Mirror(NpgsqlConnection target, TableRows tableRows, Actio
         return sums;
     }
 
-    // Numbers by their size, so that what is added lies in few slices; texts by their digest, which no collation bends.
+    // Numbers are sliced by range, so that new rows fall into few slices; texts by their digest, which does not depend on collation.
     private long SliceOf(object?[] row) =>
         row[0] switch
         {
@@ -114,7 +114,7 @@ internal sealed class Mirror(NpgsqlConnection target, TableRows tableRows, Actio
         }
     }
 
-    // SQLite keeps any value in any column.
+    // Converts a value to the PostgreSQL column type. SQLite allows any value in any column.
     private object? Fit(object?[] row, int place)
     {
         if (row[place] is string text && text.Contains('\0', StringComparison.Ordinal))

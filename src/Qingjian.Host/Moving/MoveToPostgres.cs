@@ -7,11 +7,11 @@ using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Host.Moving;
 
-/// <summary>The command <c>move</c>: carries the SQLite files of a house to an empty PostgreSQL database. Beside the running house it carries what is
-/// there; with the house stopped it carries what changed since, and ends the move. Files, evidence log and keys stay in the data folder.</summary>
+/// <summary>The command <c>move</c>: copies the SQLite files of an installation to an empty PostgreSQL database. While the program runs it copies what is
+/// there; with the program stopped it copies what changed since, and ends the move. Files, evidence log and keys stay in the data folder.</summary>
 internal static class MoveToPostgres
 {
-    /// <summary>Exit code of a pass beside the running house.</summary>
+    /// <summary>Exit code of a pass made while the program is running.</summary>
     public const int RunAgain = 2;
 
     private const long Turn = 0x716A_6D6F_7665; // "qjmove"
@@ -58,7 +58,7 @@ internal static class MoveToPostgres
             throw Wrong($"move 要用 --to 指出新的数据库，{example}");
         try
         {
-            // One statement may carry a month of readings, and the session waits while SQLite is read.
+            // Disable timeouts: one statement may copy a month of readings, and the session idles while SQLite is read.
             var address = PostgresServers.Settings(to);
             (address.Pooling, address.CommandTimeout) = (false, 0);
             address.Options = $"{address.Options} -c statement_timeout=0 -c idle_in_transaction_session_timeout=0".Trim();
@@ -96,7 +96,7 @@ internal static class MoveToPostgres
         }
     }
 
-    // The database is empty, or this very house is on its way into it.
+    // The database must be empty, or the target of a move of this same installation.
     private static async Task Claim(Carrier carrier, MainDatabase database)
     {
         PostgresFitness.Demand(carrier.Target);
@@ -109,7 +109,7 @@ internal static class MoveToPostgres
             await using var whose = new NpgsqlCommand($"SELECT obj_description('{MoveMarks.Schema}'::regnamespace, 'pg_namespace')", carrier.Target);
             if (!own.Equals(await whose.ExecuteScalarAsync()))
                 throw new UnfitStoreException("另一个系统正在迁入这个数据库。请新建一个空数据库，写进 --to。");
-            // A move that was killed at its very end may be ended; one that was given up for another database may not.
+            // A move that was killed at its very end may be finished; a move that was abandoned for another database may not.
             var mark = Path.Combine(database.Folder, MoveMarks.Moved);
             if (!File.Exists(mark) || (await File.ReadAllTextAsync(mark)).EndsWith(PlaceOf(carrier.Target), StringComparison.Ordinal))
                 return;
@@ -123,7 +123,7 @@ internal static class MoveToPostgres
 
     private static string PlaceOf(NpgsqlConnection target) => $"，{target.Host}:{target.Port} 上的 {target.Database}\n";
 
-    // The old files are closed before the new database is opened: killed in between, neither is served, and the command is run again.
+    // Marks the old files as moved before releasing the new database. If the command is killed in between, neither is served, and it must be run again.
     private static async Task End(Carrier carrier, MainDatabase database, IServiceProvider fresh)
     {
         await using var scope = fresh.AsSystem();

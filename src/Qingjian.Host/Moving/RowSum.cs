@@ -3,13 +3,13 @@ using System.Buffers.Binary;
 
 namespace Qingjian.Host.Moving;
 
-/// <summary>Count and check sum of rows. The sum adds their digests, so it is the same in whatever order an engine gives them.</summary>
+/// <summary>Count and checksum of rows. The checksum adds the rows' digests, so it does not depend on the order in which an engine returns them.</summary>
 internal readonly record struct RowSum(long Rows, UInt128 Sum)
 {
     public static RowSum operator +(RowSum a, RowSum b) => new(a.Rows + b.Rows, unchecked(a.Sum + b.Sum));
 
     /// <param name="row">Values as PostgreSQL gives them.</param>
-    /// <param name="buffer">To be used again for the next row.</param>
+    /// <param name="buffer">A scratch buffer, reused for each row.</param>
     public static RowSum Of(object?[] row, ArrayBufferWriter<byte> buffer)
     {
         buffer.ResetWrittenCount();

@@ -5,17 +5,17 @@ using Qingjian.Platform.Core.Settings;
 
 namespace Qingjian.Host.Settings;
 
-/// <summary>备份 on the page 系统设置. Backups that are set up here are always encrypted. A new key is shown once and counts only when it comes back with
-/// the form, so nothing is encrypted under a key that nobody has seen.</summary>
+/// <summary>备份 on the page 系统设置. Backups set up here are always encrypted. A new key is shown once and takes effect only when it is submitted with the form, so
+/// nothing is encrypted with a key that nobody has seen.</summary>
 internal static class BackupSettings
 {
-    // Folders and key are two groups: a key file of the operator must not forbid choosing the folder on the page.
+    // Folders and key are separate groups, so that a key file configured by the operator does not prevent choosing the folder on the page.
     public static readonly SettingGroup Folders = new("backup", "备份目录", "Backup:Folder", "Backup:SecondFolder"),
         Key = new("backup-key", "备份密钥", "Backup:Key", "Backup:Secret");
 
-    /// <param name="BesideData">No folder lies on another file system than the data.</param>
-    /// <param name="Proposed">A folder that can be written without anybody's help.</param>
-    /// <param name="KeyNumber">Tells one stored key from another; null where none is stored.</param>
+    /// <param name="BesideData">All backup folders are on the same file system as the data.</param>
+    /// <param name="Proposed">A suggested folder that is writable without further setup.</param>
+    /// <param name="KeyNumber">Identifies the stored key; null if none is stored.</param>
     internal sealed record View(
         SettingState State,
         string Folder,
@@ -34,7 +34,7 @@ internal static class BackupSettings
     /// <param name="Key">44 characters.</param>
     internal sealed record MadeKey(string Key, string Number);
 
-    /// <param name="Key">As it was made.</param>
+    /// <param name="Key">The key exactly as it was generated.</param>
     internal sealed record KeptKey(long Version, string Key);
 
     public static void Map(RouteGroupBuilder settings)

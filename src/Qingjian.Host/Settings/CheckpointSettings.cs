@@ -4,14 +4,14 @@ using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Settings;
 
-/// <summary>The second place of the evidence log's checkpoint, chosen on the page. While that folder is away the log goes on without it and the health page
-/// says so: a program that refused to start could not be mended on a page.</summary>
+/// <summary>The second folder for the evidence log's checkpoint, chosen on the settings page. While that folder is missing the log continues without it and the
+/// health page reports this: if the program refused to start, the setting could not be fixed on the page.</summary>
 internal sealed class CheckpointSettings(IOptions<LogOptions> options, MainDatabase database) : IHealthSource
 {
     public static readonly SettingGroup Group = new("checkpoint", "存证检查点的第二存放处", "Evidence:SecondPlace");
 
     /// <param name="Folder">Empty while the checkpoint is kept in the data folder alone.</param>
-    /// <param name="Away">The folder is not there now.</param>
+    /// <param name="Away">The folder is currently missing.</param>
     internal sealed record View(SettingState State, string Folder, bool Away);
 
     /// <param name="Folder">Empty for none.</param>
@@ -70,7 +70,7 @@ internal sealed class CheckpointSettings(IOptions<LogOptions> options, MainDatab
             return await settingsStore.Save(Group, new(request.Version, "不另存"), ct);
         if (!trial.Try(request.Folder, "folder", 0).Try(out var place, out var why))
             return why;
-        // The checkpoint of another log would stop this one.
+        // The folder must be empty, because a checkpoint of another log would stop this log.
         if (place.Folder != options.Value.ChosenPlaceOf(database) && Directory.EnumerateFileSystemEntries(place.Folder).Any())
             return Refusal.OfField("checkpoint-folder-used", "folder", "这个目录里已经有文件。请填一个空目录，或者在后面加一级新目录。");
         var change = new SettingChange(request.Version, place.Folder)

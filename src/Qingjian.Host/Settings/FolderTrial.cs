@@ -4,14 +4,14 @@ using Qingjian.Host.Backup.Library;
 
 namespace Qingjian.Host.Settings;
 
-/// <summary>Tries a folder that was typed on the page, as the program that is to write it.</summary>
+/// <summary>Tests a folder entered on the settings page, with the rights of the program that will write to it.</summary>
 internal sealed class FolderTrial(MainDatabase database, Disks disks, IConfiguration settings, IOptions<BackupOptions> backups)
 {
     private const int LongestPath = 300;
 
     /// <param name="Folder">Its full path.</param>
-    /// <param name="Free">Bytes.</param>
-    /// <param name="BesideData">It lies on the disk of the data, and is lost with it.</param>
+    /// <param name="Free">Free space in bytes.</param>
+    /// <param name="BesideData">The folder is on the same disk as the data, and would be lost with it.</param>
     internal sealed record Passed(string Folder, long Free, bool BesideData);
 
     /// <summary>A folder that the package's service may always write.</summary>
@@ -24,7 +24,7 @@ internal sealed class FolderTrial(MainDatabase database, Disks disks, IConfigura
     public bool IsBesideData(string folder) => !disks.IsOnOtherDisk(folder);
 
     /// <summary>Makes the last part of the path if it is missing, then writes, reads and deletes a file there.</summary>
-    /// <param name="field">Of the form.</param>
+    /// <param name="field">The form field that a refusal points to.</param>
     /// <param name="room">Bytes that must be free.</param>
     public Outcome<Passed> Try(string? typed, string field, long room)
     {
@@ -36,7 +36,7 @@ internal sealed class FolderTrial(MainDatabase database, Disks disks, IConfigura
         {
             if (Unfit(folder) is { } unfit)
                 return Wrong(unfit);
-            // A missing parent is a disk that is not mounted, or a slip.
+            // A missing parent folder means a disk that is not mounted, or a typing mistake.
             if (Path.GetDirectoryName(folder) is var parent && !Directory.Exists(parent))
                 return Wrong($"服务器上没有目录 {parent}，或者系统无权进入。请核对路径，确认磁盘已经挂载。");
             Disk.MakePrivate(folder);
@@ -65,7 +65,7 @@ internal sealed class FolderTrial(MainDatabase database, Disks disks, IConfigura
         string?[] taken = [AppContext.BaseDirectory, settings["Web:Root"], settings["Law:LocalFolder"], settings["Storage:SealingKeys"]];
         if (taken.FirstOrDefault(each => each is { Length: > 0 } && Overlap(folder, each)) is { } own)
             return $"{own} 是系统自己使用的目录。请另选一个目录。";
-        // The service has these to itself, and systemd empties them when it stops.
+        // These folders are private to the service, and systemd empties them when it stops.
         string[] passing = SystemdHelpers.IsSystemdService() ? ["/run", "/dev", "/tmp", "/var/tmp"] : [];
         return passing.Any(each => Disk.IsWithin(each, Disk.Real(folder))) ? "这是临时目录，重启后里面的文件会消失。请另选一个目录。" : null;
     }

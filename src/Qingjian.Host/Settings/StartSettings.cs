@@ -5,11 +5,12 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Host.Settings;
 
-/// <summary>What the program needs before it can read its database or show a page. These stay in the file; the page only shows them.</summary>
+/// <summary>Settings that the program needs before it can read its database or serve a page. They stay in the configuration file; the page only shows
+/// them.</summary>
 internal static class StartSettings
 {
     /// <param name="Why">Why it cannot be set on the page.</param>
-    /// <param name="FixedBy">Where it is given; null where the default holds.</param>
+    /// <param name="FixedBy">Where the setting is configured; null if the default applies.</param>
     internal sealed record Row(string Name, string Value, string Why, string? FixedBy);
 
     public static Ok<List<Row>> List(SettingsStore settingsStore, IConfiguration now, MainDatabase database, IOptions<LogOptions> log, IOptions<GatewayOptions> gateway) =>

@@ -3,8 +3,8 @@ using OpenTelemetry.Logs;
 
 namespace Qingjian.Host.Telemetry;
 
-/// <summary>A line of the log leaves as its template, with its numbers and the names of the program's own parts. Other values and the words of an exception
-/// may quote a row or an address: they stay in the log on the machine.</summary>
+/// <summary>Exports a log entry only as its template, its numbers and the names of the program's own components. Other values and exception messages may quote
+/// a row or an address, so they stay in the local log.</summary>
 internal sealed class BareLogs : BaseProcessor<LogRecord>
 {
     private const string Template = "{OriginalFormat}";

@@ -3,8 +3,8 @@ using OpenTelemetry;
 
 namespace Qingjian.Host.Telemetry;
 
-/// <summary>A span leaves with the pattern of its route and how it went. Path, query, address and browser stay: they hold codes, names and people. What is
-/// not named here stays too, whatever a later version of a library adds.</summary>
+/// <summary>Exports a span only with its route pattern and outcome. Path, query, address and browser are removed, because they contain codes, names and
+/// personal data. Any tag not listed here is removed too, whatever a later library version adds.</summary>
 internal sealed class BareTraces : BaseProcessor<Activity>
 {
     private static readonly HashSet<string> Harmless = ["http.request.method", "http.route", "http.response.status_code", "error.type"];

@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Qingjian.Host.Telemetry;
 
-/// <summary>Where the memory of the program lies. Resident memory alone cannot tell a leak from a cache that fills or a heap with holes.</summary>
+/// <summary>Reports what the program's memory is used for. Resident memory alone cannot distinguish a leak from a growing cache or a fragmented heap.</summary>
 internal sealed class MemoryMeters(IMeterFactory meters) : IHostedService
 {
     public Task StartAsync(CancellationToken ct)
@@ -16,7 +16,7 @@ internal sealed class MemoryMeters(IMeterFactory meters) : IHostedService
 
     private static IEnumerable<Measurement<long>> Parts()
     {
-        // Only a collection of all generations knows what still lives.
+        // Only a full garbage collection shows which objects are still alive.
         var whole = new[] { GCKind.Background, GCKind.FullBlocking }.Select(GC.GetGCMemoryInfo).MaxBy(collection => collection.Index);
         if (whole.Index > 0)
             yield return Part("objects", whole.PromotedBytes);

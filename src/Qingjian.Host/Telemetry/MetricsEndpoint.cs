@@ -8,7 +8,7 @@ internal static class MetricsEndpoint
 {
     public const string Path = "/metrics";
 
-    // The framework renames to X-Original-… what it has believed of a proxy.
+    // The framework renames the proxy headers that it has accepted to X-Original-….
     private static readonly string[] OfProxy = ["X-Forwarded-", "X-Original-", "X-Real-IP", "Forwarded", "Via"];
 
     public static void UseMetricsEndpoint(this WebApplication app)
@@ -31,8 +31,8 @@ internal static class MetricsEndpoint
         );
     }
 
-    /// <summary>With a token, whoever brings it. Without, the machine itself; a proxy on it comes from loopback too, and shows by its headers or by the
-    /// name that was asked for.</summary>
+    /// <summary>If a token is configured, allows any caller who presents it. Otherwise allows only this machine. A local proxy also connects from loopback, and
+    /// is recognised by its headers or by the requested host name.</summary>
     public static bool Admits(HttpContext http, string? token)
     {
         var request = http.Request;

@@ -10,12 +10,12 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Host.Telemetry;
 
-/// <summary>OpenTelemetry. The rooms know only <c>System.Diagnostics</c>: whatever they name <c>Qingjian.…</c> is taken along.</summary>
+/// <summary>OpenTelemetry. The modules know only <c>System.Diagnostics</c>: whatever they name <c>Qingjian.…</c> is collected.</summary>
 internal static class TelemetryModule
 {
     private const string Ours = "Qingjian.*";
 
-    // Watchers ask the first two all the time, and the third lasts as long as a page is open.
+    // Monitoring polls the first two paths constantly, and a request to the third lasts as long as a page is open.
     private static readonly PathString[] Untraced = ["/health", MetricsEndpoint.Path, "/api/live"];
 
     /// <exception cref="OptionsValidationException">A setting is wrong.</exception>
@@ -45,7 +45,7 @@ internal static class TelemetryModule
         configuration["OTEL_DOTNET_EXPERIMENTAL_OTLP_RETRY"] ??= "in_memory";
         telemetry.WithTracing(traces =>
             traces
-                // Not by the wish in a request's header: anybody can send one.
+                // Ignore the sampling flag in a request's header, because anybody can send one.
                 .SetSampler(new TraceIdRatioBasedSampler(options.TraceShare))
                 .AddSource(Ours)
                 .AddAspNetCoreInstrumentation(web => web.Filter = http => !Array.Exists(Untraced, path => http.Request.Path.StartsWithSegments(path)))
@@ -60,7 +60,7 @@ internal static class TelemetryModule
                 (exporter.Protocol, exporter.Endpoint, exporter.Headers) = (OtlpExportProtocol.HttpProtobuf, new($"{collector}/v1/{signal}"), options.Headers);
     }
 
-    // They are needed before the program is built, so they cannot wait for the validation at its start.
+    // Reads and validates the options. They are needed before the application is built, so they cannot wait for validation at startup.
     private static TelemetryOptions Read(IConfigurationSection section)
     {
         var (options, faults) = (section.Get<TelemetryOptions>() ?? new(), new List<ValidationResult>());

@@ -2,10 +2,10 @@ using System.ComponentModel.DataAnnotations;
 
 namespace Qingjian.Host.Telemetry;
 
-/// <summary>What watchers outside get of the program (configuration section <c>Telemetry</c>).</summary>
+/// <summary>The telemetry that external monitoring receives (configuration section <c>Telemetry</c>).</summary>
 internal sealed class TelemetryOptions
 {
-    /// <summary>Of a collector that takes OTLP over HTTP, without <c>/v1/…</c>. Without it nothing is sent.</summary>
+    /// <summary>The address of a collector that accepts OTLP over HTTP, without <c>/v1/…</c>. Without it nothing is sent.</summary>
     [RegularExpression(@"^https?://[^/?#@\s]+(/[^?#\s]*)?$", ErrorMessage = "Telemetry:Address 请写收集器的地址，例如 http://10.0.0.9:4318")]
     public string? Address { get; set; }
 
@@ -20,7 +20,7 @@ internal sealed class TelemetryOptions
     /// <summary>Whether <c>/metrics</c> is served.</summary>
     public bool Scraping { get; set; } = true;
 
-    /// <summary>What <c>/metrics</c> asks of everybody. Without it, it answers this machine alone.</summary>
+    /// <summary>The token that <c>/metrics</c> requires from every caller. Without a token, only this machine is answered.</summary>
     [RegularExpression("^[!-~]{20,}$", ErrorMessage = "Telemetry:Token 至少要有 20 位，不含空格和汉字")]
     public string? Token { get; set; }
 }

@@ -9,8 +9,8 @@ public sealed partial class HttpsOptions : IValidatableObject
     /// <summary>Opens a further port for the network, beside those of <c>Urls</c>.</summary>
     public bool Enabled { get; set; }
 
-    /// <summary>Host name or IPv4 address under which people reach this machine, at most 64 characters. If it is empty, each address of the machine
-    /// stands for itself; with <see cref="Enabled"/> it is the machine's name with <c>.local</c>.</summary>
+    /// <summary>Host name or IPv4 address under which people reach this machine, at most 64 characters. If it is empty, each IP address of the machine serves
+    /// as its own name; with <see cref="Enabled"/> the default is the machine's name with <c>.local</c>.</summary>
     public string Name { get; set; } = "";
 
     /// <summary>IP address that the further port listens on.</summary>

@@ -3,7 +3,7 @@ using System.Net;
 
 namespace Qingjian.Host.Tls;
 
-/// <summary>The authority for <c>Https:Name</c>, or without a name one for each address of the machine.</summary>
+/// <summary>The certificate authority for <c>Https:Name</c>, or, if no name is set, one authority for each address of the machine.</summary>
 internal sealed class LocalAuthorities(IOptions<HttpsOptions> options, MainDatabase database, TimeProvider clock)
 {
     private readonly ConcurrentDictionary<string, LocalAuthority> byHost = new();
@@ -14,7 +14,7 @@ internal sealed class LocalAuthorities(IOptions<HttpsOptions> options, MainDatab
             new(host, database, clock)
         );
 
-    /// <summary>The ways to the port that was opened last for the network, the likeliest first.</summary>
+    /// <summary>The addresses at which the last opened HTTPS port can be reached, the likeliest first.</summary>
     /// <param name="listening">The addresses that the server has bound.</param>
     public List<Entrance> Entrances(IEnumerable<string> listening)
     {
@@ -34,7 +34,7 @@ internal sealed class LocalAuthorities(IOptions<HttpsOptions> options, MainDatab
         /// <summary>Where the pages are, such as <c>https://10.0.0.5:8080</c>.</summary>
         public string Origin => new UriBuilder("https", Authority.Name, Port).Uri.GetLeftPart(UriPartial.Authority);
 
-        /// <summary>Where the guide to trusting the authority is. It goes by an address, because a phone may not find the name yet.</summary>
+        /// <summary>The URL of the guide to trusting the authority. It uses an IP address, because a phone may not resolve the name yet.</summary>
         public string Guide => $"http://{new IPEndPoint(IPAddress.TryParse(Authority.Name, out var named) ? named : Own, Port)}";
     }
 }

@@ -4,13 +4,13 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Qingjian.Host.Tls;
 
-/// <summary>A certificate authority that can vouch for one host name or IP address and nothing else. It is kept in <c>keys/tls</c>, so a device
-/// trusts it once; the server's own certificate is made at each start and again before it runs out.</summary>
+/// <summary>A certificate authority that can sign for only one host name or IP address. It is stored in <c>keys/tls</c>, so a device has to trust it only once.
+/// The server's own certificate is issued at each start and again before it expires.</summary>
 internal sealed class LocalAuthority(string name, MainDatabase database, TimeProvider clock)
 {
     private const UnixFileMode OwnerAlone = UnixFileMode.UserRead | UnixFileMode.UserWrite;
 
-    // Apple takes no server certificate of more than 825 days, and none without the name as SAN or without the purpose serverAuth.
+    // Apple rejects server certificates that are valid for more than 825 days, or that lack the name as SAN or the purpose serverAuth.
     private static readonly TimeSpan ServerLife = TimeSpan.FromDays(365);
     private static readonly TimeSpan AuthorityLife = TimeSpan.FromDays(3650);
     private static readonly TimeSpan RenewBefore = TimeSpan.FromDays(30);
@@ -18,7 +18,7 @@ internal sealed class LocalAuthority(string name, MainDatabase database, TimePro
     // The clock of a phone may be behind.
     private static readonly TimeSpan Backdated = TimeSpan.FromDays(2);
 
-    // An authority that was made while the clock was ahead has to hold when the clock is put right.
+    // An authority created while the clock was ahead must stay valid after the clock is corrected.
     private static readonly DateTimeOffset AuthorityFrom = new(2020, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     private readonly IPAddress? address = IPAddress.TryParse(name, out var parsed) ? parsed : null;
@@ -44,7 +44,7 @@ internal sealed class LocalAuthority(string name, MainDatabase database, TimePro
     /// <summary>SHA-256 of <see cref="Authority"/> as phones show it: pairs of upper-case hexadecimal digits.</summary>
     public string Fingerprint => InPairs(Authority.GetCertHashString(HashAlgorithmName.SHA256));
 
-    /// <summary>Its SHA-1, which is all that Windows shows.</summary>
+    /// <summary>The SHA-1 of the authority's certificate, which is all that Windows shows.</summary>
     public string Thumbprint => InPairs(Authority.Thumbprint);
 
     /// <summary>The certificate of the server with its key, good for at least 30 more days.</summary>
@@ -129,8 +129,8 @@ internal sealed class LocalAuthority(string name, MainDatabase database, TimePro
         return request;
     }
 
-    // RFC 5280 4.2.1.10: this name with those below it and no address, or this address and no name that exists.
-    // Whoever steals the key cannot pass for any other site to the devices that trust it.
+    // RFC 5280 4.2.1.10: permits this name with its subdomains and no IP address, or this IP address and no real name. So a stolen key cannot be used to
+    // impersonate any other site to the devices that trust it.
     private X509Extension NameConstraints()
     {
         static Asn1Tag Tag(int number) => new(TagClass.ContextSpecific, number);

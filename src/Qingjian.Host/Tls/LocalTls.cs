@@ -15,11 +15,12 @@ internal static class LocalTls
     private const string FieldApp = "/field/";
 
     /// <param name="Field">Address of the field app.</param>
-    /// <param name="Guides">Addresses of the guide to trusting the house; empty unless it serves TLS by its own authority.</param>
+    /// <param name="Guides">Addresses of the guide to trusting the installation; empty unless it serves TLS with its own certificate authority.</param>
     /// <param name="Fingerprint">SHA-256 of that authority; null without one.</param>
     internal sealed record PhoneAddress(string Field, IReadOnlyList<string> Guides, string? Fingerprint);
 
-    /// <summary>Whether the program ends TLS itself: it is told to, or it listens to the network in plain HTTP and knows of no proxy.</summary>
+    /// <summary>Whether the program terminates TLS itself: either this is configured, or it listens on the network in plain HTTP and no proxy is
+    /// configured.</summary>
     public static bool IsWanted(IConfiguration configuration) =>
         configuration.GetValue<bool>("Https:Enabled") || (!Proxies.AreNamed(configuration) && UrlsOf(configuration).Any(IsPlainToNetwork));
 
@@ -38,7 +39,8 @@ internal static class LocalTls
         app.Use(
             (http, next) =>
             {
-                // HSTS holds for every port of a name: it would close the guide, and whatever else this machine serves, to the browser for a year.
+                // HSTS applies to every port of a host name, so for a year it would block the browser from the guide and anything else that this machine
+                // serves.
                 if (authorities is not null && http.Features.Get<ITlsHandshakeFeature>() is not null)
                     http.Response.Headers.Remove("Strict-Transport-Security");
                 return PlainRequests.Guard(http, next, authorities);
@@ -52,7 +54,7 @@ internal static class LocalTls
         if (app.Services.GetService<LocalAuthorities>() is not { } authorities)
             return;
         var options = app.Services.GetRequiredService<IOptions<HttpsOptions>>().Value;
-        // A key that cannot be used stops the start, not the first browser.
+        // Load the keys now, so that an unusable key fails the start and not the first browser request.
         foreach (var own in OwnAddresses.Behind(IPAddress.Any).DefaultIfEmpty(IPAddress.Loopback))
             _ = authorities.At(own).Server;
         if (!options.Enabled)
@@ -63,7 +65,7 @@ internal static class LocalTls
         app.Urls.Add($"https://{new IPEndPoint(IPAddress.Parse(options.Address), options.Port)}");
     }
 
-    /// <summary>Shows the code to scan, once the ports are open.</summary>
+    /// <summary>Prints the QR code for phones, once the ports are open.</summary>
     public static void InvitePhones(this WebApplication app, TextWriter terminal)
     {
         if (app.Services.GetService<LocalAuthorities>()?.Entrances(app.Urls) is not [var first, ..] entrances)

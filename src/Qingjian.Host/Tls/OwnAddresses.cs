@@ -7,7 +7,8 @@ namespace Qingjian.Host.Tls;
 /// <summary>The addresses under which other machines reach a port of this one.</summary>
 internal static class OwnAddresses
 {
-    /// <summary>The likeliest first: bridges of containers and virtual machines have no gateway. None while the machine is in no network.</summary>
+    /// <summary>Lists the likeliest address first: bridges of containers and virtual machines have no gateway. Empty while the machine is not on a
+    /// network.</summary>
     /// <param name="bound">What the port listens on, which may be every address.</param>
     public static IEnumerable<IPAddress> Behind(IPAddress bound) =>
         !bound.Equals(IPAddress.Any) && !bound.Equals(IPAddress.IPv6Any)

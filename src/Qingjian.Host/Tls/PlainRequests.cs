@@ -4,7 +4,8 @@ namespace Qingjian.Host.Tls;
 /// installation's authority, which leads on to the same page over TLS; everything else is refused.</summary>
 internal static class PlainRequests
 {
-    /// <summary>Answers 204 to any origin, with and without TLS: by it the guide learns whether the name is found and the certificate trusted.</summary>
+    /// <summary>This path answers 204 to any origin, with and without TLS. The guide uses it to learn whether the name resolves and the certificate is
+    /// trusted.</summary>
     private const string Probe = "/reachable";
 
     private static readonly Refusal Unencrypted = Refusal.Of(
@@ -48,7 +49,7 @@ internal static class PlainRequests
             $"'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(page.Split($"<{tag}>")[1].Split($"</{tag}>")[0].ReplaceLineEndings("\n"))))}'";
     }
 
-    // A name has letters, digits, dots and hyphens only, and an address needs no escaping either.
+    // Nothing needs escaping: a host name has only letters, digits, dots and hyphens, and an IP address is safe too.
     private static string Page(LocalAuthorities.Entrance entrance)
     {
         using var page = new StreamReader(typeof(PlainRequests).Assembly.GetManifestResourceStream("Qingjian.Host.Phones.guide.html")!);

@@ -24,7 +24,7 @@ internal static class SharedPort
         port.Use(next => plain = next);
     }
 
-    // The byte stays unread. Null where none comes in time, or the server stops meanwhile.
+    // Returns the first byte without consuming it. Null if none arrives in time, or the server stops meanwhile.
     private static async Task<byte?> FirstByte(ConnectionContext connection, TimeSpan patience)
     {
         var closing = connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.ConnectionClosedRequested ?? CancellationToken.None;

@@ -7,8 +7,8 @@ namespace Qingjian.Insight.Analysis;
 /// <param name="Title">Measures and dimensions in words.</param>
 /// <param name="Scope">Area, days and conditions in words.</param>
 /// <param name="Area">Division code.</param>
-/// <param name="Against">What it is held against, e.g. 上期; null for nothing.</param>
-/// <param name="Shape">The one that was asked for, or the nearest that fits.</param>
+/// <param name="Against">The name of the comparison period, e.g. 上期; null if there is none.</param>
+/// <param name="Shape">The requested shape, or the nearest one that fits.</param>
 /// <param name="Rows">Periods in their order, anything else by the first measure, the greatest first.</param>
 internal sealed record AnalysisAnswer(
     string Title,
@@ -35,12 +35,13 @@ internal sealed record AnalysisAnswer(
 /// <param name="Members">One for each dimension.</param>
 /// <param name="Cells">One for each measure.</param>
 /// <param name="Share">Percent of the total of the first measure; null unless it is asked and the groups add up.</param>
-/// <param name="Rank">Place by the first measure, the same for equal values; null unless it is asked and there is a value.</param>
+/// <param name="Rank">Rank by the first measure, shared by equal values; null unless requested and there is a value.</param>
 internal sealed record AnalysisRow(IReadOnlyList<Member> Members, IReadOnlyList<AnalysisCell> Cells, decimal? Share = null, int? Rank = null);
 
-/// <param name="Before">The same number of the period that it is held against.</param>
-/// <param name="Change">Of a measure in percent the difference in points; else in percent of what it was, and null where that was nought.</param>
-/// <param name="Partial">Too little of its time is on record to compare it with anything.</param>
+/// <param name="Before">The corresponding value of the comparison period.</param>
+/// <param name="Change">For a percentage measure, the difference in points. Otherwise the percentage change from the earlier value, or null if that was
+/// zero.</param>
+/// <param name="Partial">The records cover too little of the cell's period for a comparison.</param>
 internal sealed record AnalysisCell(CountedCell Now, CountedCell? Before, decimal? Change, bool Partial = false)
 {
     public static AnalysisCell Of(Measure measure, CountedCell now, CountedCell? before, bool partial = false) =>
@@ -58,5 +59,5 @@ internal sealed record AnalysisCell(CountedCell Now, CountedCell? Before, decima
 internal sealed record AnalysisPlot(IReadOnlyList<Member> Categories, IReadOnlyList<AnalysisSeries> Series, IReadOnlyList<CountedCell> Totals);
 
 /// <param name="Cells">One for each category; null where an earlier period has no counterpart.</param>
-/// <param name="Earlier">It is of the period that the others are held against.</param>
+/// <param name="Earlier">The series belongs to the comparison period.</param>
 internal sealed record AnalysisSeries(string Name, IReadOnlyList<CountedCell?> Cells, CountedCell? Total, bool Earlier = false);

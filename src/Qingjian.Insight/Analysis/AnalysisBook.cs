@@ -2,7 +2,7 @@ using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Insight.Analysis;
 
-/// <summary>Answers as XLSX: a sheet for each with its words, all its rows, and its chart beside them.</summary>
+/// <summary>Writes answers as XLSX: a sheet for each answer, with its summary text, all its rows, and its chart beside them.</summary>
 internal static class AnalysisBook
 {
     private const int LongestName = 24,
@@ -19,7 +19,7 @@ internal static class AnalysisBook
 
     private static void Add(XlsxBook book, int number, AnalysisSection section, string source)
     {
-        // Office programs refuse a sheet with certain signs in its name.
+        // Office programs reject a sheet whose name contains certain characters.
         var name = $"{number} {string.Concat(section.Heading.Where(char.IsLetterOrDigit).Take(LongestName))}".Trim();
         List<IReadOnlyList<SheetCell>> lines =
         [

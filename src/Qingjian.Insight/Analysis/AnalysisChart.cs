@@ -2,7 +2,7 @@ using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Insight.Analysis;
 
-/// <summary>An answer as the chart of a file. A map becomes bars.</summary>
+/// <summary>Converts an answer to a chart for an exported file. A map becomes a bar chart.</summary>
 internal static class AnalysisChart
 {
     private const string Grey = "A9B2AD";

@@ -34,17 +34,17 @@ internal enum AnalysisPeriod
     Days,
 }
 
-/// <summary>A period, as far as it has run. One that is still running is held against as much of an earlier one.</summary>
+/// <summary>The elapsed part of a period. A period that is still running is compared with an equally long part of an earlier one.</summary>
 /// <param name="From">Its first day.</param>
-/// <param name="To">The last that is counted.</param>
+/// <param name="To">The last day that is counted.</param>
 /// <param name="End">Its last day.</param>
 internal sealed record AnalysisDays(DateOnly From, DateOnly To, DateOnly End)
 {
     private const int FirstYear = 2000,
         LastYear = 2100;
 
-    /// <param name="today">What "last" is counted from.</param>
-    /// <param name="until">What "this" is counted from, and the last day that counts.</param>
+    /// <param name="today">The reference day for periods such as "last month".</param>
+    /// <param name="until">The reference day for periods such as "this month", and the last day that counts.</param>
     public static Outcome<AnalysisDays> Of(AnalysisPeriod period, DateOnly? from, DateOnly? to, DateOnly today, DateOnly until)
     {
         if (period is AnalysisPeriod.Days && !(from <= to && from?.Year >= FirstYear && to?.Year <= LastYear))
@@ -68,7 +68,7 @@ internal sealed record AnalysisDays(DateOnly From, DateOnly To, DateOnly End)
             : new AnalysisDays(first, last < until ? last : until, last);
     }
 
-    /// <summary>The days that these are held against; null for none.</summary>
+    /// <summary>The days of the comparison period; null if there is no comparison.</summary>
     public AnalysisDays? Against(AnalysisCompare compare)
     {
         if (compare is AnalysisCompare.None)
@@ -79,7 +79,7 @@ internal sealed record AnalysisDays(DateOnly From, DateOnly To, DateOnly End)
             : new(From.AddDays(-length), To.AddDays(-length), End.AddDays(-length));
     }
 
-    /// <summary>As people say them: 2026年11月, 2026年第3季度, 2026年11月9日至11月15日.</summary>
+    /// <summary>Formats the days as people say them: 2026年11月, 2026年第3季度, 2026年11月9日至11月15日.</summary>
     public string InWords() =>
         (From, To) == Rhythm.Year.Around(From) ? $"{From.Year}年"
         : (From, To) == Rhythm.Quarter.Around(From) ? $"{From.Year}年第{(From.Month + 2) / 3}季度"

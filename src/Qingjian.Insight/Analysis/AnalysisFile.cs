@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Analysis;
 
-/// <summary>The kinds of file that answers are put out as.</summary>
+/// <summary>The file formats in which answers are exported.</summary>
 internal enum AnalysisFormat
 {
     Docx,
@@ -10,9 +10,9 @@ internal enum AnalysisFormat
 /// <summary>One answer of a file under its heading, or why there is none.</summary>
 internal sealed record AnalysisSection(string Heading, Outcome<AnalysisAnswer> Answer);
 
-/// <summary>Answers that are put out together.</summary>
+/// <summary>Answers that are exported together.</summary>
 /// <param name="Name">Area and subject.</param>
-/// <param name="Days">The period in words; null where only the sections say theirs.</param>
+/// <param name="Days">The period in words; null if only the sections state their periods.</param>
 internal sealed record AnalysisFile(string Agency, string Name, string? Days, IReadOnlyList<AnalysisSection> Sections, DateTimeOffset At)
 {
     public string Title => Days is null ? Name : $"{Name}（{Days}）";

@@ -2,7 +2,7 @@ using Qingjian.Insight.Counting;
 
 namespace Qingjian.Insight.Analysis;
 
-/// <summary>An answer as the table of a file.</summary>
+/// <summary>An answer as a table for an exported file.</summary>
 /// <param name="Heads">Headings.</param>
 /// <param name="Rows">Texts and numbers; the last is the total.</param>
 /// <param name="Names">How many columns at the left name the row.</param>

@@ -2,7 +2,7 @@ using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Insight.Analysis;
 
-/// <summary>Answers as DOCX: for each its words, chart and table; the definitions at the end.</summary>
+/// <summary>Writes answers as DOCX: the summary text, chart and table of each answer, and the definitions at the end.</summary>
 internal static class AnalysisPaper
 {
     private const int MaxRows = 40,
@@ -23,7 +23,7 @@ internal static class AnalysisPaper
                 continue;
             }
             definitions.AddRange(answer.Measures.Select(measure => $"{measure.Title}：{measure.Definition}。"));
-            // What the head of the paper says is not said again.
+            // Leave out what the heading of the paper already says.
             var scope = string.Join('，', answer.Scope.Split(" · ").Skip(1).Where(part => part != file.Days));
             yield return new Paragraph(string.Concat(answer.Words) + (scope.Length > 0 ? $"（{scope}）" : ""));
             if (AnalysisChart.Of(answer) is { } chart)
@@ -43,7 +43,7 @@ internal static class AnalysisPaper
         yield return new SignOff(file.Agency, BeijingTime.DayOf(file.At));
     }
 
-    // A table that is wider than the page goes on in a further one.
+    // A table that is wider than the page continues in another table.
     private static IEnumerable<Block> Tables(AnalysisGrid grid, string heading)
     {
         List<IReadOnlyList<object>> rows = [grid.Heads, .. grid.Rows.SkipLast(1).Take(MaxRows), grid.Rows[^1]];

@@ -2,7 +2,7 @@ using Qingjian.Insight.Counting;
 
 namespace Qingjian.Insight.Analysis;
 
-/// <summary>Which shape an answer can take, and as much of it as that shape shows well. Each cut leaves a note.</summary>
+/// <summary>Chooses a shape that suits an answer, and limits the data to what that shape shows well. Each truncation adds a note.</summary>
 internal sealed class AnalysisPlots(Selection selection, List<string> notes)
 {
     public const int MaxSeries = 8;
@@ -12,7 +12,7 @@ internal sealed class AnalysisPlots(Selection selection, List<string> notes)
         MaxColumns = 36;
 
     /// <param name="mapped">The groups are the parts of an area.</param>
-    /// <param name="undivided">The only group is the area itself: a county by county.</param>
+    /// <param name="undivided">The only group is the area itself, as when one county is grouped by county.</param>
     /// <param name="whole">No group was left out.</param>
     public AnalysisShape Fit(AnalysisShape asked, IReadOnlyList<AnalysisRow> rows, bool mapped, bool undivided, bool whole)
     {
@@ -37,7 +37,7 @@ internal sealed class AnalysisPlots(Selection selection, List<string> notes)
         return shape;
     }
 
-    /// <summary>Of one dimension: a series for each measure of the first one's unit.</summary>
+    /// <summary>Builds the plot for one dimension: a series for each measure that has the same unit as the first.</summary>
     public AnalysisPlot Of(AnalysisShape shape, List<AnalysisRow> rows, string? against)
     {
         var shown = Cut(shape, shape is AnalysisShape.Pie ? rows.FindAll(row => row.Cells[0].Now.Value != 0) : rows);
@@ -51,7 +51,7 @@ internal sealed class AnalysisPlots(Selection selection, List<string> notes)
         return Plot(shown, series);
     }
 
-    /// <summary>Of two dimensions: a series of the first measure for each member of the second.</summary>
+    /// <summary>Builds the plot for two dimensions: a series of the first measure for each member of the second dimension.</summary>
     public AnalysisPlot Of(AnalysisShape shape, List<AnalysisRow> rows, List<AnalysisRow> down, List<AnalysisRow> across)
     {
         var (shown, max) = (Cut(shape, down), shape is AnalysisShape.Pivot ? MaxColumns : MaxSeries);

@@ -2,7 +2,7 @@ using Qingjian.Insight.Counting;
 
 namespace Qingjian.Insight.Analysis;
 
-/// <summary>What a period is held against.</summary>
+/// <summary>The period to compare with.</summary>
 internal enum AnalysisCompare
 {
     [Label("不比较")]
@@ -40,10 +40,10 @@ internal enum AnalysisShape
     Map,
 }
 
-/// <summary>A question to a dataset. It names no area: that is the asker's.</summary>
-/// <param name="Measures">These, <paramref name="By"/> and <paramref name="Where"/> as a <see cref="CountQuestion"/> has them.</param>
+/// <summary>A question to a dataset. It names no area, because the caller's area applies.</summary>
+/// <param name="Measures">This, <paramref name="By"/> and <paramref name="Where"/> have the same format as in a <see cref="CountQuestion"/>.</param>
 /// <param name="From">With <paramref name="To"/> the days of <see cref="AnalysisPeriod.Days"/>.</param>
-/// <param name="Top">Only so many of the greatest groups; 0 for all.</param>
+/// <param name="Top">How many of the largest groups to show; 0 for all.</param>
 internal sealed record AnalysisQuestion(
     string Dataset,
     string Measures,
@@ -62,7 +62,7 @@ internal sealed record AnalysisQuestion(
     private const int MaxMeasures = 6;
     private const int Longest = 4_000;
 
-    /// <summary>What is wrong with it, whatever the dataset.</summary>
+    /// <summary>Checks the question, independently of its dataset.</summary>
     public Refusal? Fault() =>
         CountQuestion.Parts(Measures, ',').Length > MaxMeasures ? Refusal.Of("analysis-measures", $"一次最多选{MaxMeasures}个指标，请去掉多余的。")
         : Dataset.Length + Measures.Length + By.Length + Where.Length > Longest ? Refusal.Of("analysis-long", "条件太多，请去掉一些。")
@@ -73,9 +73,9 @@ internal sealed record AnalysisQuestion(
         : null;
 }
 
-/// <summary>A question as it stands in an address.</summary>
+/// <summary>A question as it appears in a URL's query string.</summary>
 /// <param name="Division">Division code; the caller's own area where none is asked.</param>
-/// <param name="Segment">Label of sources: only what belongs to one that bears it.</param>
+/// <param name="Segment">A label of sources: only records of sources with this label are counted.</param>
 internal sealed record AnalysisAddress(
     string? Dataset = null,
     string? Measures = null,

@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Analysis;
 
-/// <summary>The groups of a selection beside those of an earlier period, with their shares and places.</summary>
+/// <summary>Builds rows that pair the groups of a selection with those of an earlier period, with their shares and ranks.</summary>
 internal static class AnalysisRows
 {
     /// <summary>Whether the groups of the first measure are parts of its total.</summary>
@@ -19,7 +19,7 @@ internal static class AnalysisRows
     {
         if (!now.Table().Try(out var table, out var why))
             return why;
-        // Of two dimensions with time among them, no group has a counterpart.
+        // With two dimensions, one of which is time, no group has a counterpart in the earlier period.
         if (now.By.Count > 1 && now.By.Any(dimension => Periods.Has(dimension.Key)))
             before = null;
         CountedTable? earlier = null;
@@ -55,7 +55,7 @@ internal static class AnalysisRows
         }
     }
 
-    /// <summary>The same rows with what was asked of share and place.</summary>
+    /// <summary>Returns the rows with share and rank filled in, where requested.</summary>
     public static List<AnalysisRow> Placed(Selection selection, List<AnalysisRow> rows, decimal? total, bool share, bool rank)
     {
         var places = new Dictionary<decimal, int>();
@@ -91,7 +91,7 @@ internal static class AnalysisRows
 
     private static int Length((DateOnly From, DateOnly To) days) => days.To.DayNumber - days.From.DayNumber + 1;
 
-    // Chart, table and exports all show a period by its name.
+    // Marks a partial period in its name, because chart, table and exports all show the name.
     private static AnalysisRow Marked(AnalysisRow row) =>
         row.Cells[0] is { Partial: true, Now.Value: not null }
             ? row with

@@ -3,7 +3,8 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Analysis;
 
-/// <summary>What an answer says, in plain words. They say more and less, never better and worse: a measure does not know which is which.</summary>
+/// <summary>Summarises an answer in plain words. The text says more and less, never better and worse, because a measure does not define which direction is
+/// better.</summary>
 internal static class AnalysisWords
 {
     private const int FewRows = 10,
@@ -17,7 +18,7 @@ internal static class AnalysisWords
                 : $"{measure.Title}{Amount(value, measure)}{Basis(measure, cell.Now)}{(against is null ? "" : Moved(measure, cell, against))}。"
         );
 
-    /// <summary>Where the first measure is highest and lowest, and where it moved most.</summary>
+    /// <summary>Says where the first measure is highest and lowest, and where it changed most.</summary>
     /// <param name="rows">All groups of one dimension.</param>
     public static IEnumerable<string> OfGroups(Selection selection, List<AnalysisRow> rows, decimal? total, string? against)
     {

@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Analysis;
 
-/// <summary>Answers a question within the area and the duties of the caller.</summary>
+/// <summary>Answers a question within the area and the permissions of the caller.</summary>
 internal sealed class Analyst(Counter counter, SharedDimensions shared, IDivisions divisions, CallerContext caller, TimeProvider clock)
 {
     /// <param name="division">Area; the caller's own when null.</param>
@@ -111,7 +111,7 @@ internal sealed class Analyst(Counter counter, SharedDimensions shared, IDivisio
         };
     }
 
-    // The groups of one of the dimensions alone. A county in which nothing was done has its row, unless a condition leaves it out.
+    // Groups by only one of the dimensions. A county with no activity still gets a row, unless a condition excludes it.
     private Outcome<List<AnalysisRow>> Along(int at, Selection now, Selection? before, string area)
     {
         var (dimension, chosen) = (now.By[at], now.Question.Conditions().Where(each => SharedDimensions.IsArea(each.Dimension)).ToList());

@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Analysis;
 
-/// <summary>The stretches by which work is reported.</summary>
+/// <summary>The reporting intervals.</summary>
 internal enum Rhythm
 {
     [Label("每周")]
@@ -18,7 +18,7 @@ internal enum Rhythm
 
 internal static class Rhythms
 {
-    /// <summary>First and last day of the one that a day lies in; a week begins on Monday.</summary>
+    /// <summary>The first and last day of the period that contains a day. A week begins on Monday.</summary>
     public static (DateOnly From, DateOnly To) Around(this Rhythm rhythm, DateOnly day)
     {
         var monday = day.AddDays(-(((int)day.DayOfWeek + 6) % 7));
@@ -32,6 +32,6 @@ internal static class Rhythms
         return rhythm is Rhythm.Week ? (monday, monday.AddDays(6)) : (first, first.AddMonths(months).AddDays(-1));
     }
 
-    /// <summary>The last one that has ended before a day.</summary>
+    /// <summary>The last period that ended before a day.</summary>
     public static (DateOnly From, DateOnly To) Before(this Rhythm rhythm, DateOnly day) => rhythm.Around(rhythm.Around(day).From.AddDays(-1));
 }

@@ -28,7 +28,7 @@ internal enum AnnouncementState
     TakenDown,
 }
 
-/// <summary>公告: what the public is told while a case runs. Its words are the house's own and hold no facts of the case.</summary>
+/// <summary>公告: a public notice issued during a case. The program generates its wording, which contains no facts of the case.</summary>
 internal sealed class Announcement : IStateful<AnnouncementState>
 {
     public required string Id { get; init; }
@@ -64,7 +64,7 @@ internal sealed class Announcement : IStateful<AnnouncementState>
     }
 }
 
-/// <summary>A notice runs its time, unless its occasion goes first.</summary>
+/// <summary>A notice is shown until its period ends, unless the reason for it lapses earlier.</summary>
 internal static class AnnouncementStateMachine
 {
     public static readonly StateMachine<Announcement, AnnouncementState> Table = new StateMachine<Announcement, AnnouncementState>("announcement", "公告")

@@ -3,7 +3,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Announcements;
 
-/// <summary>The time of a notice is over, or its occasion is.</summary>
+/// <summary>Ends a notice whose period is over or whose reason has lapsed.</summary>
 internal sealed class EndAnnouncement : EntityAction<Announcement, EndAnnouncement.Why>
 {
     internal sealed record Why(AnnouncementState To, string Words);
@@ -16,7 +16,7 @@ internal sealed class EndAnnouncement : EntityAction<Announcement, EndAnnounceme
     }
 }
 
-/// <summary>Holds each running notice against its case and the calendar.</summary>
+/// <summary>Checks each running notice against its case and the calendar.</summary>
 [Job("公告到期检查")]
 internal sealed class WatchAnnouncements(InsightDb db, Workflow<Announcement> workflow, ICasePublicity cases) : IRecurringJob
 {

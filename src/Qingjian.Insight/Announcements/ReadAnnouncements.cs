@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Announcements;
 
-/// <summary>Notices as the bureau keeps them, and as everybody reads them while they run.</summary>
+/// <summary>Lists notices for the bureau, and for the public while they are running.</summary>
 internal static class ReadAnnouncements
 {
     internal sealed record Row(
@@ -37,11 +37,11 @@ internal static class ReadAnnouncements
 
     private static readonly Orders<Announcement> Order = new("-posted") { ["posted"] = a => a.PostedAt };
 
-    /// <summary>Those that are shown, or wait for their service to be recorded.</summary>
+    /// <summary>Notices that are being shown, or are waiting for their service to be recorded.</summary>
     public static IQueryable<Announcement> Running(this IQueryable<Announcement> all) =>
         all.Where(a => a.State == AnnouncementState.Shown || a.State == AnnouncementState.Ran);
 
-    /// <summary>The day decides, not the job that ends them: none is shown a minute too long.</summary>
+    /// <summary>Filters by date instead of relying on the job that ends notices, so that no notice is shown after its last day.</summary>
     public static async Task<Ok<Page<Shown>>> Public([AsParameters] ListQuery query, InsightDb db, CancellationToken ct)
     {
         var today = db.Today;

@@ -2,7 +2,8 @@ using Qingjian.Insight.Analysis;
 
 namespace Qingjian.Insight.Boards;
 
-/// <summary>看板: questions that somebody arranged. It keeps no numbers, so whoever has its address may open it, and is answered within his own rights.</summary>
+/// <summary>看板: a dashboard of questions that somebody arranged. It stores no figures, so anyone with its address may open it, and sees answers within their
+/// own rights.</summary>
 internal sealed class Board : IVersioned
 {
     public const string Type = "board";
@@ -11,7 +12,7 @@ internal sealed class Board : IVersioned
     public long Version { get; set; }
     public required string Title { get; set; }
 
-    /// <summary>Of the pieces that have none of their own, until the reader chooses another.</summary>
+    /// <summary>The period for pieces that have none of their own, until the reader chooses another.</summary>
     public AnalysisPeriod Period { get; set; }
     public required IReadOnlyList<BoardPiece> Pieces { get; set; }
 
@@ -21,7 +22,7 @@ internal sealed class Board : IVersioned
 }
 
 /// <summary>A question, or a block of the overview.</summary>
-/// <param name="Title">Empty for the words of its question.</param>
+/// <param name="Title">Empty to use the title generated from the question.</param>
 /// <param name="Width">In twelfths of the page.</param>
 /// <param name="Height">In rows of the page.</param>
 /// <param name="OwnPeriod">The period of its question counts, not that of the board.</param>

@@ -2,16 +2,16 @@ using Qingjian.Insight.Analysis;
 
 namespace Qingjian.Insight.Boards;
 
-/// <summary>定时报告: somebody wants a board as a report after each week, month, quarter or year.</summary>
+/// <summary>定时报告: a subscription to a board as a report after each week, month, quarter or year.</summary>
 internal sealed class BoardSchedule : IVersioned
 {
     public required string Id { get; init; }
 
-    /// <summary>Moves with each issue, so that of two processes only one writes it.</summary>
+    /// <summary>Changes with each issue, so that only one of two concurrent processes writes the issue.</summary>
     public long Version { get; set; }
     public required string BoardId { get; init; }
 
-    /// <summary>Of the board, when it was last put out.</summary>
+    /// <summary>The board's title when the report was last generated.</summary>
     public required string Title { get; set; }
     public Rhythm Rhythm { get; init; }
     public required string PersonId { get; init; }
@@ -19,17 +19,17 @@ internal sealed class BoardSchedule : IVersioned
     /// <summary>The post whose rights and area each issue is made with, as they are then.</summary>
     public required string PostId { get; init; }
 
-    /// <summary>Scheme and host at which he asked for it.</summary>
+    /// <summary>The scheme and host at which the subscriber set up the schedule.</summary>
     public required string Site { get; init; }
 
     /// <summary>The day on which the next issue is due: the first after its period.</summary>
     public DateOnly DueOn { get; set; }
 
-    /// <summary>Why that issue is not made; empty while nothing stands in the way.</summary>
+    /// <summary>Why the due issue cannot be made; empty while nothing prevents it.</summary>
     public string Halted { get; set; } = "";
 }
 
-/// <summary>One report of a schedule, as it was made. It is for the person whose rights it was made with, while its area is his.</summary>
+/// <summary>One generated report of a schedule. Only the person whose rights it was made with can read it, and only while its area is within theirs.</summary>
 internal sealed class BoardIssue : IDivisionScoped
 {
     public required string Id { get; init; }

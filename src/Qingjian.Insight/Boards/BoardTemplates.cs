@@ -4,7 +4,7 @@ using static Qingjian.Insight.Analysis.AnalysisShape;
 
 namespace Qingjian.Insight.Boards;
 
-/// <summary>The boards that come with the house. They are read, put out and scheduled as they are, and copied to be changed.</summary>
+/// <summary>The built-in boards. They can be read, exported and scheduled as they are, but must be copied to be changed.</summary>
 internal static class BoardTemplates
 {
     /// <summary>The blocks of the overview, in its order. The pages draw them.</summary>

@@ -8,7 +8,7 @@ internal static class KeepBoards
     private const int MaxPieces = 30,
         MaxBoards = 100;
 
-    /// <param name="Version">Version the page was shown; 0 for a new one.</param>
+    /// <param name="Version">The version that the page loaded; 0 for a new board.</param>
     internal sealed record Request(long Version, [FormField("名称", MaxLength = 40)] string Title, AnalysisPeriod Period, IReadOnlyList<BoardPiece> Pieces);
 
     /// <param name="OwnerName">Empty for a template.</param>
@@ -58,7 +58,7 @@ internal static class KeepBoards
         return await Keep(board, request, "arrange", "修改", db, ct);
     }
 
-    // Reports that were made of it stay.
+    // Deletes a board. Reports generated from it remain.
     private static async Task<Refusal?> Remove(string id, InsightDb db, CancellationToken ct)
     {
         if (await db.FindBoard(id, ct) is not { } board)

@@ -2,12 +2,12 @@ using Qingjian.Insight.Analysis;
 
 namespace Qingjian.Insight.Boards;
 
-/// <summary>Each person schedules for himself any board that he can open. The period that has just ended is made at once.</summary>
+/// <summary>People subscribe for themselves to any board that they can open. The report for the period that has just ended is generated at once.</summary>
 internal static class KeepSchedules
 {
     internal sealed record Request(string BoardId, Rhythm Rhythm);
 
-    /// <param name="Halted">Why the issue that is due is not made; empty while nothing stands in the way.</param>
+    /// <param name="Halted">Why the due issue cannot be made; empty while nothing prevents it.</param>
     internal sealed record View(string Id, string BoardId, string Title, Rhythm Rhythm, DateOnly DueOn, string Halted);
 
     public static void Map(RouteGroupBuilder schedules)

@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Boards;
 
-/// <summary>Makes the next issue of each schedule that is due, in the name of its owner. Missed periods follow one with each run.</summary>
+/// <summary>Makes the next issue of each due schedule, as its owner. Missed periods are caught up one per run.</summary>
 [Job("生成定时报告")]
 internal sealed class MakeDueIssues(InsightDb db, IPostHolders holders, IServiceScopeFactory scopes, ILogger<MakeDueIssues> log) : IRecurringJob
 {

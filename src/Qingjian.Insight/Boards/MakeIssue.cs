@@ -3,13 +3,13 @@ using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Insight.Boards;
 
-/// <summary>Makes the issue that is due, as the caller. Files, message and the next due day are one commit.</summary>
+/// <summary>Makes the due issue, as the caller. The files, the message and the next due day are saved in one commit.</summary>
 internal sealed class MakeIssue(InsightDb db, PutOutBoard output, LiveSignals live)
 {
     public const string Message = "board.issued",
         Topic = "board-issues";
 
-    /// <returns>Why it cannot be made; null when it was.</returns>
+    /// <returns>Why the issue cannot be made; null on success.</returns>
     public async Task<Refusal?> Of(BoardSchedule schedule, CancellationToken ct)
     {
         if (await db.FindBoard(schedule.BoardId, ct) is not { } board)

@@ -3,11 +3,11 @@ using Qingjian.Insight.Counting;
 
 namespace Qingjian.Insight.Boards;
 
-/// <summary>A board as a report, within the rights of the caller. The blocks of the overview say how things are now, and stay out of it.</summary>
+/// <summary>Exports a board as a report, within the caller's rights. The overview blocks show the current state, so they are left out.</summary>
 internal sealed class PutOutBoard(InsightDb db, Analyst analyst, IDivisions divisions, IOfficers officers)
 {
-    /// <param name="Period">That of the board where none is asked.</param>
-    /// <param name="Segment">Label of sources: only what belongs to one that bears it.</param>
+    /// <param name="Period">Defaults to the board's period.</param>
+    /// <param name="Segment">A label of sources: only records of sources with this label are counted.</param>
     internal sealed record Request(
         Word<AnalysisFormat>? Format = null,
         Word<AnalysisPeriod>? Period = null,
@@ -37,8 +37,8 @@ internal sealed class PutOutBoard(InsightDb db, Analyst analyst, IDivisions divi
         return file.Download(asked.Format?.Value ?? AnalysisFormat.Docx);
     }
 
-    /// <param name="days">Of the pieces that have no period of their own.</param>
-    /// <param name="until">Last day from which the periods of the others are counted; null for today.</param>
+    /// <param name="days">The period for pieces that have none of their own.</param>
+    /// <param name="until">The reference day for pieces that have their own period; null for today.</param>
     public async Task<Outcome<AnalysisFile>> Of(Board board, AnalysisDays days, string? division, DateOnly? until, CancellationToken ct)
     {
         if (!divisions.Within(db.Caller, division).Try(out var area, out var why))

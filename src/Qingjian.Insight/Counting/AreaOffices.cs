@@ -1,6 +1,7 @@
 namespace Qingjian.Insight.Counting;
 
-/// <summary>In whose name a report on an area goes out. The bureau above a county covers more than the county's figures, so it is never that one.</summary>
+/// <summary>Finds the office in whose name a report on an area is issued. This is never the bureau above a county, which covers more than the county's
+/// figures.</summary>
 internal sealed class AreaOffices(IOfficers officers, IDivisions divisions)
 {
     /// <summary>The bureau or branch of exactly that area; null where none is registered.</summary>
@@ -12,7 +13,7 @@ internal sealed class AreaOffices(IOfficers officers, IDivisions divisions)
         return null;
     }
 
-    /// <summary>Its name, or else one that names the area.</summary>
+    /// <summary>The office's name, or, if none is registered, a generic name based on the area.</summary>
     public async Task<string> NameOf(string division, CancellationToken ct) =>
         (await Of(division, ct))?.Name ?? $"{divisions.NameOf(division)}生态环境部门";
 }

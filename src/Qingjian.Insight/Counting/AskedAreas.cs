@@ -3,7 +3,8 @@ namespace Qingjian.Insight.Counting;
 /// <summary>The area that an answer is about, and its parts.</summary>
 internal static class AskedAreas
 {
-    /// <summary>What is asked, as far as it is the caller's. An area beside his is refused: its rows are hidden from him, which would read as nought.</summary>
+    /// <summary>Limits the requested area to the caller's own. An area outside the caller's is refused, because its rows are hidden and would appear as
+    /// zero.</summary>
     public static Outcome<string> Within(this IDivisions divisions, Caller caller, string? asked)
     {
         var own = caller.DivisionCode;

@@ -2,8 +2,8 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Counting;
 
-/// <summary>Some members of a dimension, of which any will do.</summary>
-/// <param name="written">Each escaped as in an address; <c>*</c> at the end stands for whatever follows.</param>
+/// <summary>A filter on one dimension that matches any of several members.</summary>
+/// <param name="written">The member keys, URL-escaped. A trailing <c>*</c> is a wildcard.</param>
 internal sealed class CountCondition(string dimension, string[] written)
 {
     private readonly List<string> begun = [.. written.Where(each => each.EndsWith('*')).Select(each => Uri.UnescapeDataString(each[..^1]))];

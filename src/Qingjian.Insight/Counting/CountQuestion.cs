@@ -1,14 +1,14 @@
 namespace Qingjian.Insight.Counting;
 
-/// <summary>What is asked of a dataset, as it stands in an address.</summary>
-/// <param name="Measures">Keys with commas between them; the dataset's first where none is asked.</param>
-/// <param name="By">Keys of up to two dimensions, likewise.</param>
-/// <param name="Where">Conditions such as <c>source:other;county:611002</c>, the member escaped as in an address. All must hold; within one,
-/// <c>|</c> parts members of which any will do, and <c>*</c> at the end stands for whatever follows.</param>
+/// <summary>A question to a dataset, as it appears in a URL's query string.</summary>
+/// <param name="Measures">Comma-separated keys; defaults to the dataset's first measure.</param>
+/// <param name="By">Comma-separated keys of up to two dimensions.</param>
+/// <param name="Where">Conditions such as <c>source:other;county:611002</c>, with the members URL-escaped. All conditions must match. Within a condition,
+/// <c>|</c> separates alternatives, and a trailing <c>*</c> is a wildcard.</param>
 /// <param name="Division">Division code: only rows in it.</param>
 /// <param name="From">First Beijing day, inclusive.</param>
 /// <param name="To">Last Beijing day, inclusive.</param>
-/// <param name="Segment">Label of sources: only what belongs to one that bears it.</param>
+/// <param name="Segment">A label of sources: only records of sources with this label are counted.</param>
 internal sealed record CountQuestion(
     string? Measures = null,
     string? By = null,
@@ -26,7 +26,7 @@ internal sealed record CountQuestion(
             .Select(condition => condition.Split(':', 2))
             .Select(sides => new CountCondition(sides[0], sides.ElementAtOrDefault(1)?.Split('|') ?? []));
 
-    /// <summary>The same, with one condition more.</summary>
+    /// <summary>Returns the question with one more condition.</summary>
     public CountQuestion Narrowed(string dimension, string member) =>
         this with
         {

@@ -19,11 +19,11 @@ internal sealed record CountedTable(
 internal sealed record CountedGroup(IReadOnlyList<Member> Members, IReadOnlyList<CountedCell> Cells);
 
 /// <summary>One number.</summary>
-/// <param name="Value">To two decimals; null where there is nothing to work it out of.</param>
+/// <param name="Value">Rounded to two decimals; null if there are no data to calculate it from.</param>
 /// <param name="Part">The sum of the values of its rows: the numerator of a rate, a ratio or a mean.</param>
-/// <param name="Whole">Their denominator.</param>
+/// <param name="Whole">The denominator.</param>
 /// <param name="Rows">How many rows take part.</param>
-/// <param name="Path">Console address of exactly these.</param>
+/// <param name="Path">The console address that lists exactly these rows.</param>
 internal sealed record CountedCell(decimal? Value, decimal Part, decimal Whole, int Rows, string Path)
 {
     public static CountedCell Of(Measure measure, IEnumerable<CountedRow> rows, string path)
@@ -54,7 +54,7 @@ internal sealed record CountedCell(decimal? Value, decimal Part, decimal Whole, 
 }
 
 /// <param name="Several">A row may count under several members, so groups have no share of the whole.</param>
-/// <param name="Period">Its members are stretches of time.</param>
+/// <param name="Period">The dimension's members are periods of time.</param>
 internal sealed record DimensionHead(string Key, string Title, bool Several, bool Period)
 {
     public static DimensionHead Of(Dimension dimension) => new(dimension.Key, dimension.Title, dimension.Several, Periods.Has(dimension.Key));

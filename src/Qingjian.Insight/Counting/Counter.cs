@@ -30,7 +30,7 @@ internal sealed class Counter(
     public async Task<Outcome<CountedTable>> Table(string dataset, CountQuestion question, CancellationToken ct) =>
         (await Select(dataset, question, ct)).Try(out var selection, out var why) ? selection.Table() : why;
 
-    /// <summary>Announces a question, so that one query answers it and the others to the same area and days.</summary>
+    /// <summary>Registers a question in advance, so that one query answers all questions about the same area and days.</summary>
     public void Expect(string dataset, CountQuestion question)
     {
         if (Models.FirstOrDefault(each => each.Key == dataset) is not { } model)
@@ -39,7 +39,7 @@ internal sealed class Counter(
         expected[query] = fields;
     }
 
-    /// <summary>Reads what was announced, several queries side by side.</summary>
+    /// <summary>Loads the rows for the registered questions, running several queries in parallel.</summary>
     public async Task ReadExpected(CancellationToken ct)
     {
         var (wanted, done) = (expected.ToList(), new Reading[expected.Count]);
@@ -54,11 +54,11 @@ internal sealed class Counter(
         expected.Clear();
     }
 
-    /// <summary>The rows that meet the conditions of a question, as far as it tells them apart. Refuses what the dataset does not know, and more than
-    /// <see cref="IDataset.Max"/> rows.</summary>
+    /// <summary>Selects the rows that meet a question's conditions, merging rows that the question does not distinguish. Refuses unknown measures or
+    /// dimensions, and more than <see cref="IDataset.Max"/> rows.</summary>
     public Task<Outcome<Selection>> Select(string dataset, CountQuestion question, CancellationToken ct) => Select(dataset, question, null, ct);
 
-    /// <summary>The same rows one by one, with all their fields.</summary>
+    /// <summary>Selects the matching rows individually, with all their fields.</summary>
     public Task<Outcome<Selection>> List(string dataset, CountQuestion question, CancellationToken ct) => Select(dataset, question, RowFields.All, ct);
 
     private async Task<Outcome<Selection>> Select(string dataset, CountQuestion question, RowFields? fields, CancellationToken ct)
@@ -95,7 +95,7 @@ internal sealed class Counter(
 
     private async Task<IEnumerable<DateOnly>> DaysOf(DatasetModel model, ListQuery slice, CancellationToken ct)
     {
-        // Rows that speak of all days are made of today's registers, whatever days are asked.
+        // Rows that cover the whole period are derived from today's registers, whichever days are requested.
         if (model.Grain == Grain.Whole || model.PartlyImported)
             return [];
         var days = (await Rows(new(model.Key, slice, false), Periods.Day, ct)).Select(row => row.Day).OfType<DateOnly>();

@@ -3,7 +3,7 @@ namespace Qingjian.Insight.Counting;
 /// <summary>The described data model: what can be counted, any measure by any dimension, and the rows behind each number.</summary>
 internal static class CountingModule
 {
-    /// <param name="DayWord">Which day of a row counts; null where the rows say how things stand.</param>
+    /// <param name="DayWord">The name of the date by which rows are counted; null if the rows describe the current state.</param>
     internal sealed record DatasetHead(string Key, string Title, string? DayWord, IReadOnlyList<DimensionHead> Dimensions, IReadOnlyList<MeasureHead> Measures);
 
     public static IServiceCollection AddCounting(this IServiceCollection services) => services.AddScoped<SharedDimensions>().AddScoped<Counter>();

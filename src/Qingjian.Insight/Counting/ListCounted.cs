@@ -2,17 +2,17 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Counting;
 
-/// <summary>The rows behind a number, each with what it adds to it. Those of a rate stand under the tabs <c>yes</c> and <c>no</c>.</summary>
+/// <summary>Lists the rows behind a number, each with its contribution. The rows of a rate appear under the tabs <c>yes</c> and <c>no</c>.</summary>
 internal static class ListCounted
 {
     /// <param name="Id">Its place in the list.</param>
-    /// <param name="Traits">What the dataset's own dimensions say of it.</param>
-    /// <param name="Value">What it adds; in a rate 1 or 0.</param>
-    /// <param name="Whole">In a ratio, what that is a part of.</param>
+    /// <param name="Traits">The row's values in the dataset's own dimensions.</param>
+    /// <param name="Value">The row's contribution; 1 or 0 in a rate.</param>
+    /// <param name="Whole">In a ratio, the row's contribution to the denominator.</param>
     internal sealed record Row(int Id, string Title, string Path, string Area, DateOnly? Day, string Officers, string Traits, decimal Value, decimal Whole);
 
-    /// <param name="Measure">Its key; the dataset's first where none is asked.</param>
-    /// <param name="Where">As a <see cref="CountQuestion"/> has it.</param>
+    /// <param name="Measure">The measure's key; defaults to the dataset's first measure.</param>
+    /// <param name="Where">In the same format as in a <see cref="CountQuestion"/>.</param>
     internal sealed record Behind(string? Measure = null, string? Where = null);
 
     public static async Task<Outcome<Page<Row>>> Handle(

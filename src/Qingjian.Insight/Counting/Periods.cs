@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Counting;
 
-/// <summary>The dimensions of time. Keys sort as the periods follow one another; a week begins on Monday.</summary>
+/// <summary>The time dimensions. Their keys sort chronologically; a week begins on Monday.</summary>
 internal static class Periods
 {
     public static readonly RowFields Day = RowFields.Named(nameof(CountedRow.Day));
@@ -26,7 +26,7 @@ internal static class Periods
 
     public static bool Has(string dimension) => dimension is "year" or "quarter" or "month" or "week" or "day";
 
-    /// <summary>Every period that one of these days lies in.</summary>
+    /// <summary>Every period that contains a day of the range.</summary>
     public static IEnumerable<Member> Between(Dimension period, DateOnly from, DateOnly to) =>
         Enumerable
             .Range(from.DayNumber, Math.Max(0, to.DayNumber - from.DayNumber + 1))

@@ -14,10 +14,10 @@ internal sealed record Selection(
 {
     public const int MaxGroups = 10_000;
 
-    /// <summary>Null where the days that are asked do not reach back before the installation.</summary>
+    /// <summary>The days that are on record; null if the requested days do not reach back before the system was installed.</summary>
     public KnownDays? Known { get; init; }
 
-    /// <summary>Other days are compared with these, so a value is unknown also where they are only partly on record.</summary>
+    /// <summary>This selection is the baseline of a comparison, so a value counts as unknown even if its days are partly on record.</summary>
     public bool IsBaseline { get; init; }
 
     /// <summary>Rows that have the same members.</summary>
@@ -38,7 +38,7 @@ internal sealed record Selection(
         return new CountedTable([.. By.Select(DimensionHead.Of)], [.. Measures.Select(MeasureHead.Of)], [.. groups], Cells(new([], [.. Rows])), AsOf);
     }
 
-    /// <summary>The rows by the dimensions that are asked; none where none is.</summary>
+    /// <summary>Groups the rows by the requested dimensions; empty if none is requested.</summary>
     public List<Part> Parts()
     {
         var parts = new Dictionary<(string, string), Part>();
@@ -68,7 +68,7 @@ internal sealed record Selection(
         ];
     }
 
-    /// <summary>Whether enough is on record of the days of some members, or with none of all days, to compare them with others.</summary>
+    /// <summary>Whether enough of the members' days are on record for a comparison. Without members, the whole period is checked.</summary>
     public bool IsCovered(Measure measure, IReadOnlyList<Member> members) =>
         KnownOf(measure) is not { } known || DaysOf(members) is var (from, to) && known.Covers(from, to);
 
@@ -84,8 +84,8 @@ internal sealed record Selection(
                 : known.Brief(from, to)
             : null;
 
-    /// <summary>The same as a note on the first measure.</summary>
-    /// <param name="called">What it calls the days.</param>
+    /// <summary>Says which days are on record for the first measure, as a note.</summary>
+    /// <param name="called">The name of the period in the note.</param>
     public string? Note(string called) => Brief(Measures[0]) is { } brief ? Known!.Note(Model.PartlyImported ? brief : called + brief) : null;
 
     /// <summary>The first and the last day that count for some members. The question has to name its first day.</summary>
@@ -100,7 +100,7 @@ internal sealed record Selection(
 
     private KnownDays? KnownOf(Measure measure) => Known is not null && measure.NotImported ? Known with { Earlier = [] } : Known;
 
-    // A month in which nothing happened is a month of the chart; one that has not begun is not.
+    // A month in which nothing happened still appears in the chart; a month that has not begun does not.
     private IEnumerable<Part> Gaps(Dimension period, List<Part> found)
     {
         var today = BeijingTime.DayOf(AsOf);

@@ -5,7 +5,7 @@ namespace Qingjian.Insight.Counting;
 /// <summary>The dimensions that follow from what all counted rows have: area, enterprise, industry, park, officer and time.</summary>
 internal sealed class SharedDimensions(IDivisions divisions, ISources sources, IParks parks)
 {
-    // A member is known by its key, so all that have none are one member.
+    // A member is identified by its key, so all rows without a key form one member.
     private static readonly Member Unregistered = new("", "未建档的对象"),
         NoIndustry = new("", "行业不详"),
         NoPark = new("", "不在园区内或者未建档");
@@ -18,7 +18,7 @@ internal sealed class SharedDimensions(IDivisions divisions, ISources sources, I
 
     public static bool IsArea(string dimension) => dimension is "county" or "city";
 
-    /// <summary>All of a dataset, its own among them.</summary>
+    /// <summary>All dimensions of a dataset, including its own.</summary>
     public IReadOnlyList<Dimension> Of(DatasetModel model)
     {
         List<Dimension> all =

@@ -2,7 +2,7 @@ using Qingjian.Insight.Disclosure;
 
 namespace Qingjian.Insight.Credit;
 
-/// <summary>申请信用修复: by the enterprise in its own account, or entered by the bureau from an application on paper.</summary>
+/// <summary>申请信用修复: submitted by the enterprise from its own account, or entered by the bureau from a written application.</summary>
 internal sealed class ApplyForRepair(InsightDb db, Workflow<CreditRepair> workflow, RepairConditions conditions, ShowingTerms terms, Rulebook book, FileStore files)
 {
     internal sealed record Request(
@@ -16,7 +16,7 @@ internal sealed class ApplyForRepair(InsightDb db, Workflow<CreditRepair> workfl
     public static Task<Outcome<Applied>> Handle(string id, Request request, ApplyForRepair act, CancellationToken ct) =>
         act.Do(id, request, ct);
 
-    /// <summary>Why it cannot be asked for now; null when it can.</summary>
+    /// <summary>Why repair cannot be applied for now; null if it can.</summary>
     public async Task<Refusal?> Guard(Publication publication, CancellationToken ct) =>
         await db.Set<CreditRepair>().AnyAsync(r => r.Id == publication.RepairId && r.State == CreditRepairState.Asked, ct)
             ? Refusal.Of("repair-pending", "这份决定已有一份修复申请在审核，请等待答复。")
@@ -49,7 +49,7 @@ internal sealed class ApplyForRepair(InsightDb db, Workflow<CreditRepair> workfl
             AskedAt = db.Now,
         };
         SetDue(repair);
-        // Of two applications at once, one finds the publication changed.
+        // Changing the publication makes the second of two concurrent applications fail.
         publication.RepairId = repair.Id;
         await workflow.Commit(repair, workflow.BeginCreate(repair, "apply", db.Caller.EnterpriseId is null ? "登记书面申请" : "申请信用修复", ct));
         return new Applied(repair.Id);

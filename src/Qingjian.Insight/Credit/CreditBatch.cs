@@ -29,10 +29,10 @@ internal enum CreditPurpose
     TakeDown,
 }
 
-/// <summary>报送批次: what one agency has to tell one credit platform. It fills by itself until a person seals it.</summary>
+/// <summary>报送批次: the decisions that one agency has to report to one credit platform. Entries are added automatically until a person seals the batch.</summary>
 internal sealed class CreditBatch : IStateful<CreditBatchState>
 {
-    /// <summary>Most decisions of one batch; the next one opens another.</summary>
+    /// <summary>The maximum number of decisions in a batch; a further decision opens a new batch.</summary>
     public const int Max = 500;
 
     public required string Id { get; init; }
@@ -49,13 +49,13 @@ internal sealed class CreditBatch : IStateful<CreditBatchState>
     public CreditPurpose Purpose { get; init; }
     public int Count { get; set; }
 
-    /// <summary>The earliest last day of its entries.</summary>
+    /// <summary>The earliest due date among its entries.</summary>
     public DateOnly? DueOn { get; set; }
     public DateTimeOffset OpenedAt { get; init; }
     public DateOnly? SealedOn { get; set; }
     public DateOnly? SentOn { get; set; }
 
-    /// <summary>The day whose field list it was sealed with; null where that was done by a version that had only the first list.</summary>
+    /// <summary>The day whose field list applied when the batch was sealed; null if it was sealed by a version that had only the first list.</summary>
     public DateOnly? FieldsOn { get; set; }
 
     /// <summary>What the platform answered, e.g. its number of the upload.</summary>
@@ -88,17 +88,17 @@ internal sealed class CreditEntry
     public required string CaseId { get; init; }
     public required string Format { get; init; }
 
-    /// <summary>Counts, from 1, what this platform was told of this decision.</summary>
+    /// <summary>The sequence number, from 1, among the reports of this decision to this platform.</summary>
     public int Ordinal { get; init; }
     public CreditPurpose Purpose { get; init; }
 
-    /// <summary>Digest of the public text that it was made of.</summary>
+    /// <summary>Digest of the public text from which the entry was made.</summary>
     public required string Sha256 { get; init; }
     public DateOnly? DueOn { get; init; }
     public required CreditFacts Facts { get; init; }
 }
 
-/// <summary>A decision as platforms are told of it: the masked text that was published, amounts in yuan. Holds no identity number.</summary>
+/// <summary>A decision as it is reported to platforms: the masked text that was published, with amounts in yuan. Contains no identity number.</summary>
 internal sealed record CreditFacts(
     bool IsOrganisation,
     string Party,

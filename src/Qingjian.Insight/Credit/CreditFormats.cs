@@ -33,9 +33,9 @@ internal enum CreditValue
 /// <param name="Name">Its heading.</param>
 /// <param name="Value">What fills it.</param>
 /// <param name="Text">The same text in every row.</param>
-/// <param name="Required">The platform refuses a row without it, where it fits the kind of party and penalty.</param>
+/// <param name="Required">The platform rejects a row without this column, if the column applies to the kind of party and penalty.</param>
 /// <param name="Choices">The kinds of penalty that the platform knows.</param>
-/// <param name="OtherPrefix">What it wants before any other kind.</param>
+/// <param name="OtherPrefix">The prefix that the platform requires before any other kind of penalty.</param>
 internal sealed record CreditColumn(
     string Code,
     string Name,
@@ -51,7 +51,7 @@ internal sealed record CreditColumn(
 /// <param name="Name">Chinese.</param>
 /// <param name="Persons">Whether it takes natural persons too.</param>
 /// <param name="DateFormat">How it writes days, as a .NET pattern.</param>
-/// <param name="Days">Working days from the decision within which it is to be told.</param>
+/// <param name="Days">Working days from the decision within which it must be reported.</param>
 /// <param name="Columns">In their order.</param>
 internal sealed record CreditFormat(string Code, string Name, bool Persons, string DateFormat, int Days, IReadOnlyList<CreditColumn> Columns)
 {
@@ -85,7 +85,7 @@ internal sealed record CreditFormat(string Code, string Name, bool Persons, stri
             _ => column.Text,
         };
 
-    /// <summary>Headings of what the platform asks for and nobody knows.</summary>
+    /// <summary>The headings of required columns whose values are unknown.</summary>
     public IReadOnlyList<string> Gaps(CreditFacts facts, string? agencyCode, string? identity) =>
         [.. Columns.Where(column => column.Required && Fits(column, facts) && Cell(column, facts, agencyCode, identity) is null or "").Select(c => c.Name)];
 
@@ -103,14 +103,14 @@ internal sealed record CreditFormat(string Code, string Name, bool Persons, stri
     private string? Day(DateOnly? day) => day?.ToString(DateFormat, CultureInfo.InvariantCulture);
 }
 
-/// <summary>The credit platforms that are told of decisions, as <c>law/credit-formats</c> has them.</summary>
+/// <summary>The credit platforms to which decisions are reported, as defined in <c>law/credit-formats</c>.</summary>
 internal sealed class CreditFormats(IOptions<StorageOptions> storage)
 {
     private readonly LawTable<Body> tables = new(storage.Value, "credit-formats");
 
     public IReadOnlyList<CreditFormat> On(DateOnly day) => tables.On(day).Body.Formats;
 
-    /// <summary>The list with which a batch was sealed, so that its file stays what was sent; while it collects, that of today.</summary>
+    /// <summary>The field list with which a batch was sealed, so that its file stays as it was sent. An unsealed batch uses today's list.</summary>
     public CreditFormat Of(CreditBatch batch, DateOnly today) =>
         On(batch.SealedOn is null ? today : batch.FieldsOn ?? tables.All.Min(version => version.From))
             .Concat(tables.All.Reverse().SelectMany(version => version.Body.Formats))

@@ -30,7 +30,7 @@ internal sealed class CreditRepair : IStateful<CreditRepairState>, IOfEnterprise
     public DateTimeOffset AskedAt { get; init; }
     public DateTimeOffset DueAt { get; set; }
 
-    /// <summary>The party reads it.</summary>
+    /// <summary>The bureau's answer, which the party can read.</summary>
     [FormField("答复", MaxLength = 1000)]
     public string Answer { get; set; } = "";
     public CreditRepairState State { get; set; }

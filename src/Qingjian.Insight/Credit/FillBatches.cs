@@ -4,8 +4,8 @@ using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Insight.Credit;
 
-/// <summary>Holds what each credit platform was told against how the publication stands now, and puts the difference into a batch. Told again or late, it comes
-/// to the same; so each of its commits tells the fact anew, and what a crash left undone is done then.</summary>
+/// <summary>Compares what each credit platform was sent with the current state of the publication, and puts the difference into a batch. A repeated or late
+/// event gives the same result, so each commit of this handler publishes the event again, which finishes any work that a crash left undone.</summary>
 [StoredName("Qingjian.Insight.Credit.FillBatches", Title = "把公开的决定列入信用报送")]
 internal sealed class FillBatches(InsightDb db, Workflow<CreditBatch> workflow, IDecisions decisions, CreditFormats formats, Rulebook book)
     : IHandle<PublicationMoved>,
@@ -20,7 +20,7 @@ internal sealed class FillBatches(InsightDb db, Workflow<CreditBatch> workflow, 
         {
             var last = await Last(publication, format, ct);
             var shown = publication.State is PublicationState.Published or PublicationState.Expired && publication.FellOn is null;
-            // What has not left the house is simply taken out.
+            // An entry that has not been sent yet is simply removed.
             if (last is { Purpose: CreditPurpose.Show } && (!shown || last.Sha256 != publication.Sha256))
                 last = await TakeOut(last, ct) ? await Last(publication, format, ct) : await TakeDown(publication, format, last, ct);
             if (publication.State == PublicationState.Published && last is not { Purpose: CreditPurpose.Show })
@@ -28,7 +28,7 @@ internal sealed class FillBatches(InsightDb db, Workflow<CreditBatch> workflow, 
         }
     }
 
-    /// <summary>What a platform refused enters its next batch, unless something later was told of the decision.</summary>
+    /// <summary>An entry that a platform rejected goes into its next batch, unless the decision has a later entry.</summary>
     public async Task HandleEvent(RowMended message, CancellationToken ct)
     {
         if (await db.Set<CreditEntry>().SingleOrDefaultAsync(e => e.Id == message.RowId, ct) is not { } refused)
@@ -71,7 +71,7 @@ internal sealed class FillBatches(InsightDb db, Workflow<CreditBatch> workflow, 
             text.Agency,
             text.Changes is { } first ? $"本决定变更{BeijingTime.InChinese(first.DecidedOn)}作出的{first.Number}，不是另一次处罚。" : null,
             text.IsIndividualBusiness,
-            // What the publication hides does not leave by another column.
+            // Text that is masked in the publication must not leak through another column.
             text.Licence
                 is { } licence
             && said.Said("result").Contains(licence, StringComparison.Ordinal)

@@ -2,7 +2,7 @@ using Qingjian.Insight.Disclosure;
 
 namespace Qingjian.Insight.Credit;
 
-/// <summary>The decisions that are or were shown of a party: until when, and what stands between it and credit repair.</summary>
+/// <summary>A party's decisions that are or were published: until when, and which conditions of credit repair are still unmet.</summary>
 internal static class PartyPenalties
 {
     internal sealed record Row(
@@ -17,7 +17,7 @@ internal static class PartyPenalties
     );
 
     /// <param name="Decision">The decision.</param>
-    /// <param name="Conditions">As they stand today; none once it is shown no longer.</param>
+    /// <param name="Conditions">The repair conditions as of today; empty once the decision is no longer shown.</param>
     /// <param name="Blocked">Why repair cannot be asked for now; null when it can.</param>
     /// <param name="Applications">Newest first.</param>
     internal sealed record Outlook(Row Decision, IReadOnlyList<RepairCondition> Conditions, string? Blocked, IReadOnlyList<ReadRepairs.Row> Applications);
@@ -40,7 +40,8 @@ internal static class PartyPenalties
         ["shownUntil"] = new("公示至"),
     };
 
-    /// <summary>An enterprise sees its own, and only what has been public: how the bureau prepares or holds back is not its to read.</summary>
+    /// <summary>An enterprise sees only its own decisions, and only those that have been published. It may not see what the bureau is preparing or
+    /// withholding.</summary>
     public static IQueryable<Publication> OfParty(this IQueryable<Publication> all, Caller caller)
     {
         if (caller.EnterpriseId is not { } own)

@@ -20,7 +20,7 @@ internal static class ReadBatches
         CreditBatchState State
     );
 
-    /// <summary>One decision of a batch, with the headings that the platform asks for and nobody knows.</summary>
+    /// <summary>One decision of a batch, with the headings of required columns whose values are unknown.</summary>
     internal sealed record Line(string PublicationId, string Number, string Party, string Result, string? Remark, DateOnly? DueOn, IReadOnlyList<string> Gaps);
 
     private sealed record Filled(CreditEntry Entry, string? AgencyCode, string? Identity);
@@ -63,7 +63,7 @@ internal static class ReadBatches
         ];
     }
 
-    // Headings in the first row and nothing above them, as the platforms read it: xlsx in Chinese, csv by the names for machines.
+    // The headings are in the first row with nothing above them, as the platforms expect: Chinese names in xlsx, column codes in csv.
     private static async Task<Outcome<FileContentHttpResult>> Download([ById<InsightDb>] CreditBatch batch, string? format, InsightDb db, CreditFormats formats, ICasePublicity cases, AuditTrail auditTrail, CancellationToken ct)
     {
         if (batch.SealedOn is not { } day)

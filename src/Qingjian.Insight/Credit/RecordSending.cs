@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Credit;
 
-/// <summary>登记报送: a person has uploaded the file to the platform, which lies on another network.</summary>
+/// <summary>登记报送: records that a person has uploaded the file to the platform, which is on another network.</summary>
 internal sealed class RecordSending : EntityAction<CreditBatch, RecordSending.Request>
 {
     internal sealed record Request(

@@ -4,14 +4,14 @@ using static System.FormattableString;
 
 namespace Qingjian.Insight.Credit;
 
-/// <summary>One condition of credit repair, held against the file.</summary>
-/// <param name="Name">What is asked.</param>
-/// <param name="Met">Whether it is so today.</param>
+/// <summary>One condition of credit repair, checked against the case file.</summary>
+/// <param name="Name">What the condition requires.</param>
+/// <param name="Met">Whether the condition is met today.</param>
 /// <param name="Found">What the file says.</param>
 internal sealed record RepairCondition(string Name, bool Met, string Found);
 
-/// <summary>Whether a decision may be taken down early. Nobody ticks a condition: each is read from the file, when the party asks and again when the
-/// bureau grants.</summary>
+/// <summary>Decides whether a decision may be taken down early. Nobody ticks a condition by hand: each is read from the case file, when the party applies and
+/// again when the bureau grants the repair.</summary>
 internal sealed class RepairConditions(InsightDb db, ICasePublicity cases, ShowingTerms terms, IEnumerable<IConduct> conduct)
 {
     public async Task<IReadOnlyList<RepairCondition>> Of(Publication publication, CancellationToken ct)
@@ -49,7 +49,7 @@ internal sealed class RepairConditions(InsightDb db, ICasePublicity cases, Showi
             : Refusal.Of("repair-unmet", $"尚不符合信用修复的条件：{string.Join('；', unmet)}。依据：{terms.On(publication.PenalisedOn()).Document}。");
     }
 
-    // A new penalty counts wherever it was decided. An imported one has no publication, so the record of conduct is asked too.
+    // A new penalty counts wherever it was decided. An imported penalty has no publication, so the record of conduct is searched too.
     private async Task<DateOnly?> PenalisedAgain(string party, DateOnly after, CancellationToken ct)
     {
         var own = db.Publications.IgnoreQueryFilters().Where(p => p.PartyId == party && !p.NoPenalty);

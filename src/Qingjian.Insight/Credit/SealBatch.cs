@@ -3,7 +3,8 @@ namespace Qingjian.Insight.Credit;
 /// <summary>定稿: nothing enters or leaves the batch any more, and its file can be fetched.</summary>
 internal sealed class SealBatch(InsightDb db, IOfficers people) : EntityAction<CreditBatch, EmptyRequest>
 {
-    // A platform hears of a decision in the order in which things happened, or it would show what was taken down, or a changed fine beside the old.
+    // A platform must receive the changes to a decision in the order in which they happened, or it would show what was taken down, or a changed fine beside the
+    // old.
     public override async Task<Refusal?> Guard(CreditBatch entity, UnitOfWork work)
     {
         var waiting =

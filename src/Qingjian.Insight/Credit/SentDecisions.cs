@@ -2,7 +2,7 @@ using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Insight.Credit;
 
-/// <summary>What the credit platforms were told, for their receipts, which name a decision by its number.</summary>
+/// <summary>The entries sent to the credit platforms, for matching with their receipts, which identify a decision by its number.</summary>
 internal sealed class SentDecisions(InsightDb db, CreditFormats formats) : ISentRows
 {
     public Task<IReadOnlyList<SentForm>> Forms(CancellationToken ct) =>

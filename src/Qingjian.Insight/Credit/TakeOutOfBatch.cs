@@ -2,7 +2,7 @@ using Qingjian.Insight.Disclosure;
 
 namespace Qingjian.Insight.Credit;
 
-/// <summary>A decision is shown no longer before its batch was sealed: the platform never hears of it.</summary>
+/// <summary>Removes a decision that stopped being shown before its batch was sealed, so it is never reported to the platform.</summary>
 internal sealed class TakeOutOfBatch(InsightDb db) : EntityAction<CreditBatch, CreditEntry>
 {
     public override async Task<Refusal?> Execute(CreditBatch entity, CreditEntry request, UnitOfWork work)

@@ -2,8 +2,8 @@ using Qingjian.Insight.Analysis;
 
 namespace Qingjian.Insight.DataRequests;
 
-/// <summary>填报: the area confirms what the house counted or says why it is otherwise, and fills in the free columns. Until the canvass is closed it may
-/// answer again.</summary>
+/// <summary>填报: the area confirms what the program counted or says why its figure differs, and fills in the free columns. Until the canvass is closed the area
+/// may answer again.</summary>
 internal sealed class AnswerCanvass(InsightDb db, Prefill prefill) : EntityAction<CanvassReply, AnswerCanvass.Request>
 {
     private const int Longest = 500;

@@ -21,12 +21,12 @@ internal sealed class AskCounties(InsightDb db, Counter counter, IDivisions divi
         IReadOnlyList<string> Areas
     );
 
-    /// <param name="Title">With <paramref name="Unit"/> of a free column; a counted one has those of its measure.</param>
+    /// <param name="Title">The title of a free column, used with <paramref name="Unit"/>. A counted column takes both from its measure.</param>
     internal sealed record Column(CanvassKind Kind, string Title = "", string Unit = "", string Dataset = "", string Measure = "");
 
     internal sealed record Asked(string Id);
 
-    /// <summary>Whom the caller can ask.</summary>
+    /// <summary>The areas to which the caller can send a canvass.</summary>
     public static Ok<IReadOnlyList<Division>> Areas(InsightDb db, IDivisions divisions) => TypedResults.Ok(divisions.PartsOf(db.Caller.DivisionCode));
 
     public static async Task<Outcome<Asked>> Handle(Request request, AskCounties input, CancellationToken ct) =>

@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.DataRequests;
 
-/// <summary>调度表: a question of a bureau to the areas below it. Each has its <see cref="CanvassReply"/>, and sees no other.</summary>
+/// <summary>调度表: a bureau's request for data from the areas below it. Each area has its own <see cref="CanvassReply"/> and cannot see the others.</summary>
 internal sealed class Canvass : IStateful<CanvassState>, IShared
 {
     public required string Id { get; init; }
@@ -35,7 +35,7 @@ internal sealed class Canvass : IStateful<CanvassState>, IShared
     }
 }
 
-/// <summary>What stands in a column.</summary>
+/// <summary>The kind of content in a column.</summary>
 internal enum CanvassKind
 {
     /// <summary>A measure of the data model, filled in beforehand.</summary>
@@ -49,6 +49,6 @@ internal enum CanvassKind
     Text,
 }
 
-/// <param name="Dataset">With <paramref name="Measure"/> the keys of what is counted; empty in a free column.</param>
-/// <param name="How">How the answers become one number.</param>
+/// <param name="Dataset">This and <paramref name="Measure"/> are the keys of what is counted; empty in a free column.</param>
+/// <param name="How">How the answers are aggregated into one number.</param>
 internal sealed record CanvassColumn(string Title, CanvassKind Kind, string Unit, string Dataset, string Measure, string Definition, Aggregate How);

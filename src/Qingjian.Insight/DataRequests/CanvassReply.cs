@@ -12,7 +12,7 @@ internal sealed class CanvassReply : IStateful<CanvassReplyState>
     public required string Division { get; init; }
     public required string Area { get; init; }
 
-    /// <summary>Ids of the organisations of the area, in whose inbox it lies. Where none has anybody to answer, it lies before the asker.</summary>
+    /// <summary>Ids of the area's organisations, in whose inbox the reply appears. If none has anybody to answer, it goes to the asker's inbox.</summary>
     public required IReadOnlyList<string> Offices { get; init; }
     public required string Number { get; init; }
     public required string Title { get; init; }
@@ -22,15 +22,15 @@ internal sealed class CanvassReply : IStateful<CanvassReplyState>
     public DateTimeOffset DueAt { get; init; }
     public DateTimeOffset? UrgedAt { get; set; }
 
-    /// <summary>One for each column, as last answered; none before.</summary>
+    /// <summary>One cell for each column, as last answered; empty until the first answer.</summary>
     public IReadOnlyList<CanvassCell> Cells { get; set; } = [];
     public string? AnsweredBy { get; set; }
     public DateTimeOffset? AnsweredAt { get; set; }
 
-    /// <summary>A later correction does not make it late.</summary>
+    /// <summary>When the area first answered. A later correction does not make the reply late.</summary>
     public DateTimeOffset? FirstAnsweredAt { get; set; }
 
-    /// <summary>Whether its cells count: not while it is sent back.</summary>
+    /// <summary>Whether its cells are included in the sums; they are not while the reply is sent back.</summary>
     public bool Counts => State is CanvassReplyState.Answered or CanvassReplyState.Merged;
 
     private string Path => $"/canvass-replies/{Id}";
@@ -64,12 +64,12 @@ internal sealed class CanvassReply : IStateful<CanvassReplyState>
 }
 
 /// <summary>One answer.</summary>
-/// <param name="Value">Null where the area gave no number, which is not nought.</param>
-/// <param name="Text">Of a column of text.</param>
-/// <param name="Reason">Why it is not what the house counted.</param>
-/// <param name="Counted">What the house counted when it was answered; null in a free column.</param>
+/// <param name="Value">Null if the area gave no number, which is not the same as zero.</param>
+/// <param name="Text">The answer in a text column.</param>
+/// <param name="Reason">Why the value is not what the program counted.</param>
+/// <param name="Counted">What the program counted when the reply was given; null in a free column.</param>
 internal sealed record CanvassCell(decimal? Value, string Text, string Reason, CanvassCount? Counted);
 
-/// <param name="Part">With <paramref name="Whole"/> what a rate or a mean was worked out of.</param>
+/// <param name="Part">This and <paramref name="Whole"/> are the figures from which a rate or a mean was calculated.</param>
 /// <param name="Path">Console address of its rows.</param>
 internal sealed record CanvassCount(decimal? Value, decimal Part, decimal Whole, string Path);

@@ -27,7 +27,7 @@ internal enum CanvassReplyState
     Missed,
 }
 
-/// <summary>The lives of a canvass and of its replies.</summary>
+/// <summary>The state machines of a canvass and of its replies.</summary>
 internal static class CanvassStateMachine
 {
     public const string Asked = "canvass.asked",

@@ -3,8 +3,8 @@ using Qingjian.Platform.Core.Datasets;
 namespace Qingjian.Insight.DataRequests;
 
 /// <summary>The answers of a column as one number.</summary>
-/// <param name="Value">Null where nobody gave a number, or the numbers cannot be joined.</param>
-/// <param name="Note">What it leaves out, or why there is none.</param>
+/// <param name="Value">Null if nobody gave a number, or the numbers cannot be combined.</param>
+/// <param name="Note">What the sum leaves out, or why there is no sum.</param>
 internal sealed record CanvassSum(decimal? Value, string Note)
 {
     /// <param name="cells">One for each area; null for one that has not answered.</param>

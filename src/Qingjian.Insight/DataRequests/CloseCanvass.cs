@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.DataRequests;
 
-/// <summary>截止并汇总: the answers stand as they are; who gave none stays empty.</summary>
+/// <summary>截止并汇总: the answers become final; areas that gave none stay empty.</summary>
 internal sealed class CloseCanvass(InsightDb db) : EntityAction<Canvass, EmptyRequest>
 {
     public override async Task<Refusal?> Execute(Canvass entity, EmptyRequest request, UnitOfWork work)

@@ -6,8 +6,8 @@ namespace Qingjian.Insight.DataRequests;
 internal static class MergeReplies
 {
     /// <param name="Cells">As last answered, also where it was sent back.</param>
-    /// <param name="Counts">Its cells are in the sums.</param>
-    /// <param name="Prefilled">What the house counts now, while it can be answered.</param>
+    /// <param name="Counts">Whether the row's cells are included in the sums.</param>
+    /// <param name="Prefilled">What the program counts now, while a reply can still be given.</param>
     internal sealed record Row(
         string Id,
         string Area,
@@ -42,7 +42,7 @@ internal static class MergeReplies
     {
         if (await Merge(id, db, prefill, ct) is not { } table)
             return Refusal.NotFound;
-        // No row stands for the sums.
+        // A null row represents the totals.
         var columns = new SheetColumns<Row?> { ["area"] = new("地区", row => row?.Area ?? "合计") };
         foreach (var (at, column) in table.Columns.Index())
             columns[$"column{at}"] = new(

@@ -2,7 +2,7 @@ using Qingjian.Insight.Counting;
 
 namespace Qingjian.Insight.DataRequests;
 
-/// <summary>What the living data say of an area now, whoever asks: without sealed cases, and for all sources.</summary>
+/// <summary>Counts an area's figures from current data, with the same result for every caller: without sealed cases, and for all sources.</summary>
 internal sealed class Prefill(IServiceScopeFactory scopes) : IDisposable
 {
     private AsyncServiceScope? reader;
@@ -17,7 +17,7 @@ internal sealed class Prefill(IServiceScopeFactory scopes) : IDisposable
         var (counts, prefix) = (new List<CanvassCount?>(), DivisionScope.Prefix(area));
         foreach (var column in canvass.Columns)
         {
-            // Asked of the whole area, so that the rows of a dataset are read once for all its parts.
+            // Query the whole area, so that the rows of a dataset are read once for all its parts.
             var question = new CountQuestion(column.Measure, Division: canvass.Division, From: canvass.FromDay, To: canvass.ToDay);
             if (column.Kind is not CanvassKind.Counted || !(await counter.Select(column.Dataset, question, ct)).Try(out var all, out _))
             {

@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.DataRequests;
 
-/// <summary>退回重填: the answer leaves the sums until the area has answered again.</summary>
+/// <summary>退回重填: the answer is excluded from the sums until the area has answered again.</summary>
 internal sealed class SendBackReply : EntityAction<CanvassReply, ReasonRequest>
 {
     public override Task<Refusal?> Guard(CanvassReply entity, UnitOfWork work) =>

@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.DataRequests;
 
-/// <summary>催报 of all that have not answered.</summary>
+/// <summary>催报: urges all areas that have not answered.</summary>
 internal sealed class UrgeCanvass(InsightDb db) : EntityAction<Canvass, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(Canvass entity, UnitOfWork work) =>
@@ -20,7 +20,7 @@ internal sealed class UrgeCanvass(InsightDb db) : EntityAction<Canvass, EmptyReq
         db.Set<CanvassReply>().Where(reply => reply.CanvassId == canvass.Id && reply.State == CanvassReplyState.Waiting);
 }
 
-/// <summary>The reply lies in 督办 of its area from now on, and who subscribed there is told.</summary>
+/// <summary>Puts the reply into its area's 督办 box, and notifies the subscribers there.</summary>
 internal sealed class UrgeReply : EntityAction<CanvassReply, EmptyRequest>
 {
     public override Task<Refusal?> Execute(CanvassReply entity, EmptyRequest request, UnitOfWork work)

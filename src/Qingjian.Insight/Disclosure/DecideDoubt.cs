@@ -3,7 +3,8 @@ using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Insight.Disclosure;
 
-/// <summary>决定存疑处: a person says whether words that may tell of somebody are hidden. It holds wherever the same words are doubtful in this decision.</summary>
+/// <summary>决定存疑处: a person decides whether to hide words that may identify somebody. The choice applies wherever the same words are doubtful in this
+/// decision.</summary>
 internal sealed class DecideDoubt(IDecisions decisions) : EntityAction<Publication, DecideDoubt.Request>
 {
     /// <param name="Words">The doubtful words as they stand in the text.</param>
@@ -17,7 +18,7 @@ internal sealed class DecideDoubt(IDecisions decisions) : EntityAction<Publicati
                 ? null
                 : Refusal.OfField("no-doubt", "words", $"“{Words}”不是可以由人决定的内容：证件、电话、账号、住址和案卷中的人名一律隐去。");
 
-        /// <summary>All decisions with this one. The time line does not say what was hidden.</summary>
+        /// <summary>Returns all masking choices, including this one. The history does not reveal what was hidden.</summary>
         public List<Decided> Enter(IEnumerable<Decided> before, UnitOfWork work)
         {
             work.AddHistory(Hidden ? "隐去一处存疑内容" : $"照登“{Words}”");

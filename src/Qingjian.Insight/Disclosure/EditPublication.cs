@@ -2,7 +2,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Disclosure;
 
-/// <summary>修改公开文本: a person words a passage anew before it goes out. Personal data in it are hidden like those of the decision.</summary>
+/// <summary>修改公开文本: a person rewords a passage before publication. Personal data in the new text are masked like those in the decision.</summary>
 internal sealed class EditPublication(IDecisions decisions) : EntityAction<Publication, EditPublication.Request>
 {
     /// <param name="Key">Field.</param>

@@ -3,7 +3,7 @@ namespace Qingjian.Insight.Disclosure;
 /// <summary>停止公示: the term is over, or credit was repaired. Number, agency, days and a note stay on the public page.</summary>
 internal sealed class EndShowing(InsightDb db) : EntityAction<Publication, EndShowing.Why>
 {
-    /// <param name="Repaired">Before its term is over.</param>
+    /// <param name="Repaired">The publication ends early, because credit was repaired.</param>
     internal sealed record Why(bool Repaired);
 
     public override async Task<Refusal?> Execute(Publication entity, Why request, UnitOfWork work)

@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Disclosure;
 
-/// <summary>A head finds that there is no ground to hold the decision back, or none any more: it stands where it stood before.</summary>
+/// <summary>A head finds that there is no ground, or no longer any, to withhold the decision. The publication returns to its previous state.</summary>
 internal sealed class EndWithholding : EntityAction<Publication, ReasonRequest>
 {
     public override Task<bool> IsOffered(Publication entity, UnitOfWork work) => Task.FromResult(entity.FellOn is null);

@@ -2,7 +2,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Disclosure;
 
-/// <summary>Lets the clocks of the case say what is still to be published or withdrawn, by how the publication stands now.</summary>
+/// <summary>Updates the case's deadlines for publishing and withdrawing to match the publication's current state.</summary>
 [StoredName("Qingjian.Insight.Disclosure.KeepPublicityClocks", Title = "起算和结束公开、撤回的期限")]
 internal sealed class KeepPublicityClocks(InsightDb db, ICasePublicity cases, LiveSignals live) : IHandle<PublicationMoved>
 {

@@ -3,8 +3,8 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Disclosure;
 
-/// <summary>The decision was changed, revoked, held unlawful or void. What is public has to be withdrawn in time (处罚法 art 48); what is not,
-/// never goes out.</summary>
+/// <summary>Records that the decision was changed, revoked, or held unlawful or void. A published text must be withdrawn in time (处罚法 art 48); an unpublished
+/// one is never published.</summary>
 internal sealed class NoteFall(Rulebook book) : EntityAction<Publication, CaseDecisionUndone>
 {
     public override Task<Refusal?> Execute(Publication entity, CaseDecisionUndone request, UnitOfWork work)
@@ -23,7 +23,7 @@ internal sealed class NoteFall(Rulebook book) : EntityAction<Publication, CaseDe
         return Task.FromResult<Refusal?>(null);
     }
 
-    /// <summary>Three working days after the fall (办法30 art 66).</summary>
+    /// <summary>The deadline is three working days after the decision was undone (办法30 art 66).</summary>
     public static void Clock(Publication publication, Rulebook book) =>
         publication.WithdrawBy = book.Deadlines.Compute(new DeadlineRequest("disclosure_withdraw", publication.FellOn!.Value)) switch
         {
@@ -33,11 +33,11 @@ internal sealed class NoteFall(Rulebook book) : EntityAction<Publication, CaseDe
         };
 }
 
-/// <summary>Hears that a decision fell and tells its publication.</summary>
+/// <summary>Handles the event that a decision was undone, and updates its publication.</summary>
 [StoredName("Qingjian.Insight.Disclosure.HearFall", Title = "决定被变更、撤销后撤回公开")]
 internal sealed class HearFall(InsightDb db, Workflow<Publication> workflow) : IHandle<CaseDecisionUndone>, IHandle<CaseDecisionRestored>
 {
-    /// <summary>A change that was entered wrongly falls when the first decision is restored.</summary>
+    /// <summary>When the first decision is restored, the wrongly entered change is treated as revoked.</summary>
     public async Task HandleEvent(CaseDecisionRestored message, CancellationToken ct)
     {
         if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == message.VoidedPaperId, ct) is { } change)

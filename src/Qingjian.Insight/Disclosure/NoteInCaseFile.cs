@@ -2,13 +2,13 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Disclosure;
 
-/// <summary>A decision was prepared, went public, was held or taken back, fell or ended. Written with the act itself, so that the case file learns it
-/// even when the program dies right after.</summary>
+/// <summary>The publication of a decision was prepared, published, withheld, withdrawn or ended, or the decision was undone. This event is stored with the
+/// action itself, so that it reaches the case file even if the program crashes right after.</summary>
 [StoredName("Qingjian.Insight.Disclosure.PublicationMoved")]
 internal sealed record PublicationMoved(string PublicationId);
 
-/// <summary>Notes in the case file how its publication stands now, not how it stood when the fact was written: told late or out of order it comes to the
-/// same.</summary>
+/// <summary>Notes in the case file the current state of its publication, not the state when the event was stored: a late or out-of-order event gives the same
+/// result.</summary>
 [StoredName("Qingjian.Insight.Disclosure.NoteInCaseFile", Title = "把公开情况记入案卷")]
 internal sealed class NoteInCaseFile(InsightDb db, IDecisions decisions, LiveSignals live) : IHandle<PublicationMoved>
 {
@@ -17,7 +17,7 @@ internal sealed class NoteInCaseFile(InsightDb db, IDecisions decisions, LiveSig
         var publication = await db.Publications.AsNoTracking().SingleAsync(p => p.Id == message.PublicationId, ct);
         if (publication.State == PublicationState.Fallen)
             return;
-        // Where the case was decided anew, the publication of the new decision speaks.
+        // If the case was decided again, only the publication of the new decision updates the case file.
         if (await decisions.Find(publication.CaseId, ct) is { } standing && standing.PaperId != publication.PaperId)
             return;
         var shown = publication is { PublishedAt: not null, WithdrawnAt: null };

@@ -3,8 +3,8 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Disclosure;
 
-/// <summary>Hears a decision and prepares its public text: an explicit list of fields, each masked. A no-penalty decision is not
-/// published unless ruling U19 is set to <c>published</c>.</summary>
+/// <summary>Prepares the public text of a new decision: an explicit list of fields, each masked. A no-penalty decision is not published unless ruling U19 is
+/// set to <c>published</c>.</summary>
 [StoredName("Qingjian.Insight.Disclosure.PreparePublication", Title = "准备处罚决定公开")]
 internal sealed class PreparePublication(InsightDb db, IDecisions decisions, Rulebook book, ShowingTerms terms, Workflow<Publication> workflow) : IHandle<CaseDecided>
 {
@@ -12,7 +12,7 @@ internal sealed class PreparePublication(InsightDb db, IDecisions decisions, Rul
     {
         if (await db.Publications.AnyAsync(p => p.PaperId == message.PaperId, ct))
             return;
-        // A decision that fell or was replaced before this was heard has nothing to publish.
+        // A decision that was undone or replaced before this event was handled has nothing to publish.
         if (await decisions.Find(message.CaseId, ct) is not { } text || text.PaperId != message.PaperId)
             return;
         var shown = IsShown(message, book);

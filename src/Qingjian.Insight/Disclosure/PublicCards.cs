@@ -16,7 +16,7 @@ internal sealed class PublicCard
     public DateTimeOffset? LiftedAt { get; set; }
 }
 
-/// <summary>Keeps the public list in step with the cards.</summary>
+/// <summary>Keeps the public list in sync with the cards.</summary>
 [StoredName("Qingjian.Insight.Disclosure.ShowCards", Title = "公示黄红牌")]
 internal sealed class ShowCards(InsightDb db) : IHandle<CardListed>, IHandle<CardLifted>
 {

@@ -72,7 +72,7 @@ internal static class PublicDecisions
         );
     }
 
-    // Found by its number alone: a search for the party must not tell that there once was a decision.
+    // Withdrawn decisions are searched by number only: a search for the party must not reveal that there once was a decision.
     private static async Task<Ok<Page<Withdrawal>>> Withdrawn([AsParameters] ListQuery query, InsightDb db, CancellationToken ct) =>
         TypedResults.Ok(
             await db

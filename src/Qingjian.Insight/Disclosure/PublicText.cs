@@ -8,8 +8,8 @@ namespace Qingjian.Insight.Disclosure;
 /// <param name="Label">Chinese.</param>
 /// <param name="Before">As it stands in the decision.</param>
 /// <param name="After">As it is published.</param>
-/// <param name="Hits">What was hidden or is doubtful in <paramref name="Worded"/>, or in <paramref name="Before"/> where nobody worded it anew.</param>
-/// <param name="Edited">A person worded it anew.</param>
+/// <param name="Hits">What was hidden or is doubtful in <paramref name="Worded"/>, or in <paramref name="Before"/> if nobody reworded the field.</param>
+/// <param name="Edited">A person reworded the field.</param>
 /// <param name="Worded">As the person wrote it; masked like the decision's own words.</param>
 internal sealed record PublicField(
     string Key,
@@ -21,15 +21,15 @@ internal sealed record PublicField(
     string? Worded = null
 )
 {
-    /// <summary>The text that the hits lie in.</summary>
+    /// <summary>The text to which the positions of the hits refer.</summary>
     public string Typed() => Worded ?? Before;
 }
 
-/// <summary>The public text of a decision. It is masked whenever it may have changed, last when it goes out: so nothing depends on who wrote it, on what the
-/// case file knew then, or on the build that prepared it, and no text has to be refused.</summary>
+/// <summary>The public text of a decision. It is masked again whenever it may have changed, and finally on publication. So masking does not depend on who wrote
+/// the text, on what the case file contained then, or on the build that prepared it, and no text has to be refused.</summary>
 internal static class PublicText
 {
-    // Taken over whole, unless a person words them anew.
+    // These fields are copied without masking, unless a person rewords them.
     private static readonly string[] Whole = ["number", "party", "creditCode", "legalRepresentative", "agency", "decidedOn"];
 
     /// <summary>The fields of 办法30 art 62, and no others.</summary>
@@ -57,7 +57,7 @@ internal static class PublicText
         static PublicField New(string key, string label, string value) => new(key, label, value, value, []);
     }
 
-    /// <summary>The same fields, masked by what is known and decided now.</summary>
+    /// <summary>Masks the fields again, using the current case data and masking choices.</summary>
     public static List<PublicField> Masked(IEnumerable<PublicField> fields, DecisionText text, IReadOnlyCollection<Decided> decided)
     {
         var rules = Rules(text) with { Decided = decided };
@@ -65,17 +65,17 @@ internal static class PublicText
 
         PublicField Mask(PublicField field)
         {
-            // Fields that an earlier build let a person edit have no wording of their own.
+            // Fields edited under an earlier build have no stored wording, so their published text is used.
             var worded = field.Edited ? field.Worded ?? field.After : null;
             var masked = Platform.Documents.Masking.Mask.Text(worded ?? field.Before, rules);
             return field with { After = masked.After, Hits = masked.Hits, Worded = worded };
         }
     }
 
-    /// <summary>What a field says in public; empty where there is none.</summary>
+    /// <summary>The public text of a field; empty if there is no such field.</summary>
     public static string Said(this IEnumerable<PublicField> fields, string key) => fields.FirstOrDefault(field => field.Key == key)?.After ?? "";
 
-    /// <summary>Enters the digest of the public side of the fields in the evidence log, and gives it.</summary>
+    /// <summary>Records the digest of the fields' public text in the evidence log, and returns the digest.</summary>
     public static string Publishes(this UnitOfWork work, IEnumerable<PublicField> fields)
     {
         var bytes = Encoding.UTF8.GetBytes(
@@ -94,7 +94,7 @@ internal static class PublicText
         return digest;
     }
 
-    /// <summary>Who and what may be named in what is said of a decision.</summary>
+    /// <summary>The rules for which people and organisations may be named in the public text of a decision.</summary>
     public static MaskRules Rules(DecisionText text)
     {
         string?[] keep =

@@ -15,17 +15,18 @@ internal sealed class Publication : IStateful<PublicationState>
 
     public required List<PublicField> Fields { get; set; }
 
-    /// <summary>What persons decided of doubtful pieces.</summary>
+    /// <summary>People's choices on whether to hide doubtful words.</summary>
     public List<Platform.Documents.Masking.Decided> Decided { get; set; } = [];
     public DateOnly DecidedOn { get; init; }
 
-    /// <summary>Of a decision that changes another: the day of the first. Its term runs from there, and it is no new penalty.</summary>
+    /// <summary>For a decision that changes another: the date of the original decision. The term runs from that date, and the change is not a new
+    /// penalty.</summary>
     public DateOnly? FirstDecidedOn { get; init; }
 
-    /// <summary>Of a penalty on the spot, which <see cref="CaseId"/> names.</summary>
+    /// <summary>Whether this is an on-the-spot penalty, in which case <see cref="CaseId"/> identifies that penalty.</summary>
     public bool OnTheSpot { get; init; }
 
-    /// <summary>Last day to publish: seven working days after the decision; null while the calendar does not reach.</summary>
+    /// <summary>Last day to publish: seven working days after the decision; null while the calendar does not cover that day.</summary>
     public DateOnly? DueOn { get; set; }
     public DateOnly? NotBefore { get; set; }
     public bool Provisional { get; set; }
@@ -46,7 +47,7 @@ internal sealed class Publication : IStateful<PublicationState>
     public string? PartyId { get; set; }
     public bool NoPenalty { get; init; }
 
-    /// <summary>It has the longer term.</summary>
+    /// <summary>Whether the violation is serious, so that the longer term applies.</summary>
     public bool Serious { get; set; }
 
     /// <summary>First day on which credit repair may be asked for.</summary>
@@ -58,7 +59,7 @@ internal sealed class Publication : IStateful<PublicationState>
     /// <summary>The last application for credit repair.</summary>
     public string? RepairId { get; set; }
 
-    /// <summary>Set while holding it back is proposed or approved.</summary>
+    /// <summary>Set while withholding the decision is proposed or approved.</summary>
     public WithholdingGround? WithheldFor { get; set; }
     public string? WithheldReason { get; set; }
     public string? WithheldAskedBy { get; set; }
@@ -67,19 +68,20 @@ internal sealed class Publication : IStateful<PublicationState>
     public DateOnly? FellOn { get; set; }
     public string? FellHow { get; set; }
 
-    /// <summary>One sentence on it, fit for the public.</summary>
+    /// <summary>One sentence on how the decision was undone, suitable for the public.</summary>
     public string? FallReason { get; set; }
 
-    /// <summary>Last day to withdraw after the fall; where the calendar does not reach, the earliest it can be.</summary>
+    /// <summary>Last day to withdraw after the decision was undone. If the calendar does not cover it, the earliest possible day.</summary>
     public DateOnly? WithdrawBy { get; set; }
 
     /// <summary>The day of the penalty, however often it was changed.</summary>
     public DateOnly PenalisedOn() => FirstDecidedOn ?? DecidedOn;
 
-    /// <summary>Why nothing goes out any more on this decision; null while it stands.</summary>
+    /// <summary>Refuses further publication once the decision has been undone; null while it is in force.</summary>
     public Refusal? Fell() => FellOn is null ? null : Refusal.Of("decision-fell", $"{FallReason}不得再公开或者使用（《行政处罚法》第四十八条）。");
 
-    /// <summary>Last day to take back what others were told. Where the decision stands the law sets none, and the house allows itself as long.</summary>
+    /// <summary>Last day to withdraw what was sent to others. If the decision is still in force the law sets no deadline, and this program allows the same
+    /// period.</summary>
     public DateOnly UndoBy(Rulebook book, DateOnly today) =>
         WithdrawBy ?? book.Calendar.WorkdaysAfter(today, book.DeadlinesOn(today)!["disclosure_withdraw"].Limit).Day;
 
@@ -106,14 +108,14 @@ internal sealed class Publication : IStateful<PublicationState>
             };
     }
 
-    /// <summary>Last instant of one of its days, Beijing time.</summary>
+    /// <summary>The last instant of a day in Beijing time; null if the day is unknown.</summary>
     public static DateTimeOffset? End(DateOnly? last) => last is { } known ? BeijingTime.EndOf(known) : null;
 }
 
-/// <summary>Questions that other folders ask of publications.</summary>
+/// <summary>Queries on publications that other folders use.</summary>
 internal static class PublicationQuestions
 {
-    /// <summary>Those of a case that are held back, or proposed to be.</summary>
+    /// <summary>The publications of a case that are withheld, or proposed to be.</summary>
     public static IQueryable<Publication> Withholding(this IQueryable<Publication> all, string caseId) =>
         all.Where(p => p.CaseId == caseId && p.WithheldFor != null);
 }
@@ -138,7 +140,7 @@ internal sealed class PublicDecision
     public DateTimeOffset PublishedAt { get; init; }
     public required string Sha256 { get; init; }
 
-    /// <summary>Set when taken back; the text is gone then, number and reason stay.</summary>
+    /// <summary>Set on withdrawal. The text is no longer shown; the number and the reason remain.</summary>
     public DateTimeOffset? WithdrawnAt { get; set; }
     public string? WithdrawnReason { get; set; }
     public DateOnly? ShownUntil { get; set; }

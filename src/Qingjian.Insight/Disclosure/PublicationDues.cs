@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Disclosure;
 
-/// <summary>The deadlines of a publication that rest on the working calendar.</summary>
+/// <summary>The deadlines of a publication that depend on the working calendar.</summary>
 internal static class PublicationDues
 {
     public static IServiceCollection AddPublicationDues(this IServiceCollection services) =>

@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Disclosure;
 
-/// <summary>Penalties that had to be published, by the day of the decision. A corrected text does not make the first one late.</summary>
+/// <summary>Penalties that had to be published, by the day of the decision. Republishing a corrected text does not make the first publication late.</summary>
 internal sealed class PublicationSet(InsightDb db) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, PublicationState State, bool? InTime)

@@ -7,7 +7,7 @@ namespace Qingjian.Insight.Disclosure;
 /// <summary>Where the publication of a decision stands.</summary>
 internal enum PublicationState
 {
-    /// <summary>Masked, a person is to compare.</summary>
+    /// <summary>The text is masked, and a person has yet to compare it with the original.</summary>
     [Label("待公开", Tone.Near)]
     Prepared,
 
@@ -18,15 +18,15 @@ internal enum PublicationState
     [Label("已撤回", Tone.Bad)]
     Withdrawn,
 
-    /// <summary>A decision without penalty, or one that fell before it went out.</summary>
+    /// <summary>A decision without penalty, or one that was undone before it was published.</summary>
     [Label("不公开")]
     NotPublished,
 
-    /// <summary>A head is to say whether it is held back.</summary>
+    /// <summary>A head has yet to decide whether it is withheld.</summary>
     [Label("不予公开待批", Tone.Near)]
     Withholding,
 
-    /// <summary>Held back by 办法30 art 63.</summary>
+    /// <summary>Withheld under 办法30 art 63.</summary>
     [Label("不予公开", Tone.Paused)]
     Withheld,
 
@@ -41,10 +41,10 @@ internal enum PublicationState
     Repaired,
 }
 
-/// <summary>The life of a publication.</summary>
+/// <summary>The state machine of a publication.</summary>
 internal static class PublicationStateMachine
 {
-    /// <summary>Its acts.</summary>
+    /// <summary>The actions on a publication.</summary>
     public static readonly StateMachine<Publication, PublicationState> Table = new StateMachine<Publication, PublicationState>(
         "publication",
         "决定公开",

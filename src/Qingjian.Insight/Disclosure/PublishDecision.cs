@@ -2,8 +2,8 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Disclosure;
 
-/// <summary>公开: a person has compared both sides and releases the masked text; its digest enters the evidence log.
-/// After a withdrawal the new text takes the place of the note that it was withdrawn.</summary>
+/// <summary>公开: a person has compared the original with the masked text and releases the latter; its digest enters the evidence log. After a withdrawal the new
+/// text replaces the withdrawal note.</summary>
 internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : EntityAction<Publication, PublishDecision.Request>
 {
     /// <param name="Compared">The person has compared the text before and after, field by field.</param>
@@ -53,7 +53,7 @@ internal sealed class PublishDecision(InsightDb db, IDecisions decisions) : Enti
 
     public static Task<Done> Answer(Publication entity, UnitOfWork work) => Task.FromResult(new Done(entity.Id, entity.PublishedAt!.Value, entity.Sha256!));
 
-    // The public never reads two penalties for one act: what this decision replaces goes with the same commit.
+    // The public must never see two penalties for one act, so the decision that this one replaces is withdrawn in the same commit.
     private async Task<Refusal?> WithdrawEarlier(Publication entity, UnitOfWork work)
     {
         var shown = db.Publications.Where(p =>

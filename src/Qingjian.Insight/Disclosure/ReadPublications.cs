@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Disclosure;
 
-/// <summary>The publication desk: what waits, what is out, and each text before and after masking.</summary>
+/// <summary>The page for publishing decisions: what waits, what is published, and each text before and after masking.</summary>
 internal static class ReadPublications
 {
     internal sealed record PublicationRow(
@@ -20,7 +20,7 @@ internal static class ReadPublications
     {
         public DateOnly? ShownUntil { get; init; }
 
-        /// <summary>Last day to withdraw, once the decision fell.</summary>
+        /// <summary>Last day to withdraw, once the decision has been undone.</summary>
         public DateOnly? WithdrawBy { get; init; }
     }
 
@@ -39,7 +39,7 @@ internal static class ReadPublications
     {
         public bool NoPenalty { get; init; }
 
-        /// <summary>Its <c>CaseId</c> names a penalty on the spot.</summary>
+        /// <summary>Whether its <c>CaseId</c> identifies an on-the-spot penalty.</summary>
         public bool OnTheSpot { get; init; }
         public bool Serious { get; init; }
         public WithholdingGround? WithheldFor { get; init; }

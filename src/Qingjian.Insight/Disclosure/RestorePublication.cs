@@ -2,7 +2,8 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Disclosure;
 
-/// <summary>The decision stands after all. What is still public stays so; what was withdrawn meanwhile can be published again by a person.</summary>
+/// <summary>The decision is in force again. A text that is still public stays public; one that was withdrawn meanwhile can be published again by a
+/// person.</summary>
 internal sealed class RestorePublication : EntityAction<Publication, EmptyRequest>
 {
     public override Task<Refusal?> Execute(Publication entity, EmptyRequest request, UnitOfWork work)
@@ -20,13 +21,13 @@ internal sealed class RestorePublication : EntityAction<Publication, EmptyReques
     }
 }
 
-/// <summary>Hears that a decision stands again and tells its publication.</summary>
+/// <summary>Handles the event that a decision was restored, and updates its publication.</summary>
 [StoredName("Qingjian.Insight.Disclosure.HearRestoration", Title = "决定恢复后恢复公开")]
 internal sealed class HearRestoration(InsightDb db, IDecisions decisions, Workflow<Publication> workflow) : IHandle<CaseDecisionRestored>
 {
     public async Task HandleEvent(CaseDecisionRestored message, CancellationToken ct)
     {
-        // The right result may have undone it again before this is heard.
+        // The corrected result may have undone the decision again before this event is handled.
         if (message.StillUnlawful || (await decisions.Find(message.CaseId, ct))?.PaperId != message.PaperId)
             return;
         if (await db.Publications.SingleOrDefaultAsync(p => p.PaperId == message.PaperId, ct) is not { } publication)

@@ -17,14 +17,14 @@ internal sealed record TermTable(
     int AnswerWorkingDays
 );
 
-/// <summary>公示期: the law of the day of the decision says how long it is shown.</summary>
+/// <summary>公示期: how long a decision is shown, under the law in force on the day of the decision.</summary>
 internal sealed class ShowingTerms(IOptions<StorageOptions> storage)
 {
     private readonly LawTable<TermTable> tables = new(storage.Value, "showing-terms");
 
     public LawVersion<TermTable> On(DateOnly day) => tables.On(day);
 
-    /// <summary>Gives a publication its term. A decision that is gone has the ordinary one.</summary>
+    /// <summary>Sets the term of a publication. If the decision no longer exists, the ordinary term applies.</summary>
     public void Set(Publication publication, DecisionText? text)
     {
         var table = On(publication.PenalisedOn()).Body;

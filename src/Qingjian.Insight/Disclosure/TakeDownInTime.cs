@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Disclosure;
 
-/// <summary>Ends what has been shown for its term, and withdraws a fallen decision that nobody has withdrawn before its last day ends.</summary>
+/// <summary>Ends publications whose term is over, and withdraws an undone decision that nobody has withdrawn, just before its deadline ends.</summary>
 [Job("处罚公示到期撤下")]
 internal sealed class TakeDownInTime(InsightDb db, Workflow<Publication> workflow) : IRecurringJob
 {

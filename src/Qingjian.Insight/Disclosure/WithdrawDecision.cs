@@ -13,7 +13,7 @@ internal sealed class WithdrawDecision(InsightDb db, IDecisions decisions) : Ent
         var reason = work.Audit.Reason!;
         (entity.WithdrawnAt, entity.WithdrawnByName, entity.WithdrawnReason) = (work.Now, work.Caller.Name, reason);
         var shown = await db.Decisions.SingleAsync(decision => decision.Id == entity.Id, work.Cancellation);
-        // Everybody reads the reason.
+        // The reason is public, so it is masked too.
         var rules = await decisions.Find(entity.CaseId, work.Cancellation) is { } text ? PublicText.Rules(text) : new([], []);
         if (entity.FallReason is { } fall)
             rules = rules with { Keep = [.. rules.Keep, fall] };

@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Disclosure;
 
-/// <summary>批准不予公开: by a head who did not ask for it. The case can then be closed unpublished.</summary>
+/// <summary>批准不予公开: approved by a head who did not propose it. The case can then be closed unpublished.</summary>
 internal sealed class WithholdDecision : EntityAction<Publication, EmptyRequest>
 {
     public override Task<Refusal?> Guard(Publication entity, UnitOfWork work) =>

@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Drills;
 
-/// <summary>Changes days, rule or people of a running drill. No score that was entered is lost by it.</summary>
+/// <summary>Changes the dates, scoring rule or participants of a running drill. A change that would lose an entered score is refused.</summary>
 internal sealed class AmendDrill(InsightDb db, DrillForm form) : EntityAction<Drill, AmendDrill.Request>
 {
     internal sealed record Request(

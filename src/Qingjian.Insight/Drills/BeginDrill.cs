@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Drills;
 
-/// <summary>A drill begins, for the area of whoever holds it.</summary>
+/// <summary>Starts a drill in the organiser's area.</summary>
 internal static class BeginDrill
 {
     internal sealed record Begun(string Id);

@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Drills;
 
-/// <summary>Freezes the ranks and names the honours. Equals share an honour; without points there is none.</summary>
+/// <summary>Freezes the ranks and awards the honours. Tied participants share an honour; those without points get none.</summary>
 internal sealed class CloseDrill(InsightDb db, RankDrill rank) : EntityAction<Drill, CloseDrill.Request>
 {
     internal sealed record Request(

@@ -14,15 +14,15 @@ internal enum DrillState
 
 /// <summary>One line of a scoring rule.</summary>
 /// <param name="Title">Its name; no two of a drill have the same.</param>
-/// <param name="Points">For each unit of its value; below nought it takes points off.</param>
+/// <param name="Points">Points for each unit of the item's value; a negative number deducts points.</param>
 /// <param name="Measure"><c>dataset.measure</c> that gives the value; null for a score that is entered.</param>
-/// <param name="Most">No more of the value counts; of an entered score, its full marks.</param>
+/// <param name="Most">The cap on the value; for an entered score, its full marks.</param>
 internal sealed record DrillItem(string Title, decimal Points, string? Measure = null, decimal? Most = null);
 
-/// <summary>Somebody who takes part, with the organisation that he had when he was entered.</summary>
+/// <summary>A participant, with the organisation that they belonged to when they were entered.</summary>
 internal sealed record DrillParticipant(string Id, string Name, string Division, string UnitId, string Unit);
 
-/// <summary>大练兵 or a contest: people are ranked by their work of some days, and by scores that are entered.</summary>
+/// <summary>大练兵 or a contest: people are ranked by their work in a period, and by manually entered scores.</summary>
 internal sealed class Drill : IStateful<DrillState>, IShared
 {
     public required string Id { get; init; }
@@ -62,7 +62,7 @@ internal sealed class Drill : IStateful<DrillState>, IShared
         );
 }
 
-/// <summary>What somebody reached in a quiz, a review of files or a contest. It is found through its drill alone.</summary>
+/// <summary>A participant's score in a quiz, a file review or a contest. It is read only through its drill.</summary>
 internal sealed class DrillScore
 {
     public required string DrillId { get; init; }
@@ -79,10 +79,10 @@ internal sealed class DrillScore
         : null;
 }
 
-/// <summary>The ranks of a closed drill. They are found through it alone.</summary>
+/// <summary>The frozen ranks of a closed drill. They are read only through the drill.</summary>
 internal sealed class KeptRanks
 {
-    /// <summary>That of the drill.</summary>
+    /// <summary>The id of the drill.</summary>
     public required string Id { get; init; }
     public required DrillRanks Ranks { get; init; }
 }

@@ -2,8 +2,8 @@ using Qingjian.Insight.Counting;
 
 namespace Qingjian.Insight.Drills;
 
-/// <summary>What people say of a drill, when it begins and when it is amended.</summary>
-/// <param name="PersonIds">Who takes part; none for everybody of the area whose certificate holds today.</param>
+/// <summary>The plan of a drill, as entered when it is started or amended.</summary>
+/// <param name="PersonIds">The participants; if empty, everybody in the area whose certificate is valid today.</param>
 internal sealed record DrillPlan(string Title, DateOnly FromDay, DateOnly ToDay, IReadOnlyList<DrillItem> Items, IReadOnlyList<string> PersonIds);
 
 /// <summary>Checks a plan and writes it into its drill.</summary>
@@ -13,7 +13,7 @@ internal sealed class DrillForm(Counter counter, IPersonnel personnel, IOfficerR
         MaxPoints = 1000,
         MaxValue = 1_000_000_000;
 
-    /// <summary>What can be scored: every measure of work that names its officers, and that all who see the ranks may read.</summary>
+    /// <summary>The measures that can be scored: those that name their officers and that everybody who sees the ranks may read.</summary>
     public IEnumerable<MeasureHead> Measures =>
         from model in counter.Models
         where model is { OfOfficers: true, DayWord: not null } && Permissions.Of(Role.SuperiorReader).Contains(model.Needs)
@@ -39,7 +39,7 @@ internal sealed class DrillForm(Counter counter, IPersonnel personnel, IOfficerR
 
         var area = DivisionScope.Prefix(drill.Division);
         var present = (await personnel.Present(ct)).Where(person => person.Division.StartsWith(area, StringComparison.Ordinal)).ToList();
-        // Who was entered stays as he was, also after he has moved or left.
+        // An existing participant's details stay unchanged, even after a transfer or departure.
         var known = drill
             .Participants.UnionBy(present.Select(one => new DrillParticipant(one.Id, one.Name, one.Division, one.OrganisationId, one.Organisation)), one =>
                 one.Id

@@ -2,7 +2,7 @@ using Qingjian.Insight.Evaluation;
 
 namespace Qingjian.Insight.Drills;
 
-/// <summary>Enters, corrects or clears one score; the time line keeps what it was.</summary>
+/// <summary>Enters, corrects or clears one score; the history records the old value.</summary>
 internal sealed class EnterDrillScore(InsightDb db) : EntityAction<Drill, EnterDrillScore.Request>
 {
     internal sealed record Request(

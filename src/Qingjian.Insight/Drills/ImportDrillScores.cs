@@ -3,14 +3,14 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Insight.Drills;
 
-/// <summary>A sheet of results: a person a row, an item a column. It fills gaps; a score is corrected by hand, on the time line.</summary>
+/// <summary>A sheet of results: one row per person, one column per item. The import fills gaps; a score is corrected by hand, with a history entry.</summary>
 internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImportKind
 {
     private const string Activity = "活动",
         Person = "姓名",
         Unit = "单位";
 
-    /// <summary>Headings that no item can have.</summary>
+    /// <summary>Fixed column headings, which no item may use as its title.</summary>
     public static readonly IReadOnlyList<string> OwnColumns = [Activity, Person, Unit];
 
     private static readonly string[] Absent = ["缺考", "缺赛", "弃考", "弃权", "未参加"];
@@ -77,7 +77,7 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
         return Task.CompletedTask;
     }
 
-    // Guests only watch.
+    // The running drills of the caller's own area. Guests can only view a drill.
     private Task<List<Drill>> Running(CancellationToken ct) =>
         db.Set<Drill>()
             .AsNoTracking()
@@ -93,7 +93,7 @@ internal sealed class ImportDrillScores(InsightDb db, LiveSignals live) : IImpor
     {
         var (name, unit) = (UserInput.NameKey(cells.Text(Person)), UserInput.NameKey(cells.Text(Unit)));
         var named = drill.Participants.Where(one => UserInput.NameKey(one.Name) == name).ToList();
-        // A sheet may hold a namesake who takes no part; a unit is written in full or in short.
+        // A sheet may list a namesake who is not a participant, and a unit may be written in full or abbreviated.
         if (
             named.FindAll(one =>
                 UserInput.NameKey(one.Unit) is var his && (unit.EndsWith(his, StringComparison.Ordinal) || his.EndsWith(unit, StringComparison.Ordinal))

@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Drills;
 
-/// <summary>Ranks a drill by the records as they stand, the same for whoever asks.</summary>
+/// <summary>Ranks a drill by the current records, with the same result for every caller.</summary>
 internal sealed class RankDrill(InsightDb db, IServiceScopeFactory scopes)
 {
     public async Task<Outcome<DrillRanks>> Of(Drill drill, CancellationToken ct)

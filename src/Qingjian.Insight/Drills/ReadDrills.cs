@@ -2,7 +2,7 @@ using Qingjian.Insight.Counting;
 
 namespace Qingjian.Insight.Drills;
 
-/// <summary>Drills: their list, what a plan can be made of, and the ranks of one.</summary>
+/// <summary>Reads drills: their list, the choices for a plan, and the ranks of one drill.</summary>
 internal static class ReadDrills
 {
     internal sealed record Row(string Id, string Title, DateOnly FromDay, DateOnly ToDay, IReadOnlyList<DrillItem> Items, int People, DrillState State);
@@ -40,7 +40,7 @@ internal static class ReadDrills
             return Refusal.NotFound;
         if (!(await RanksOf(drill, db, rank, ct)).Try(out var ranks, out var why))
             return why;
-        // A guest sees all points, and the rows of his own area's people alone.
+        // A guest sees all points, but gets links to the underlying rows only for people of their own area.
         var officers = ranks.Officers.Select(one =>
             one.Person.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal)
                 ? one

@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Undo;
 
 namespace Qingjian.Insight.Drills;
 
-/// <summary>Scores stay once ranks were published by them.</summary>
+/// <summary>Imported scores cannot be undone once ranks based on them have been published.</summary>
 internal sealed class UndoDrillScores(InsightDb db) : UndoRule
 {
     public override string Table => "insight_drill_score";

@@ -5,9 +5,9 @@ namespace Qingjian.Insight.Evaluation;
 /// <summary>Areas and industries with many exceedances and complaints but few cases.</summary>
 internal static class BlindSpots
 {
-    /// <summary>Warns of such lines and puts them first.</summary>
+    /// <summary>Adds a warning to such lines and sorts them first.</summary>
     /// <param name="table">Its last column is the cases, the others are the signals.</param>
-    /// <param name="rule">What is many, and what is few.</param>
+    /// <param name="rule">The thresholds for many signals and few cases.</param>
     public static Breakdown Mark(Breakdown table, Thresholds rule)
     {
         var (allSignals, allCases) = (Signals(table.Total), table.Total[^1].Rows);

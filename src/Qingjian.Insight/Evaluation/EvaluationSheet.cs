@@ -3,10 +3,10 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Evaluation;
 
-/// <summary>All figures of one area and period. A concluded evaluation keeps it as it is, definitions included.</summary>
+/// <summary>All figures of one area and period. A concluded evaluation stores the sheet unchanged, definitions included.</summary>
 /// <param name="Before">The period that the gauges are compared with.</param>
 /// <param name="AsOf">When it was counted.</param>
-/// <param name="Reference">Whose case sources stand beside one's own; empty where the area has no reference.</param>
+/// <param name="Reference">The bureau whose case sources are shown for comparison; empty if the area has no reference.</param>
 /// <param name="Rules">The law files that it was counted by.</param>
 /// <param name="Incomplete">The note on a period that is not wholly on record.</param>
 internal sealed record EvaluationSheet(
@@ -26,7 +26,7 @@ internal sealed record EvaluationSheet(
 /// <param name="Better">1 where more is better, -1 where less is, else 0.</param>
 /// <param name="Working">The formula with its numbers.</param>
 /// <param name="Known">Says which days of the period are on record; null where all are.</param>
-/// <param name="Partial">Too few are to compare it with the period before.</param>
+/// <param name="Partial">Too few days are on record for a comparison with the previous period.</param>
 internal sealed record Gauge(
     string Group,
     MeasureHead Head,
@@ -38,7 +38,7 @@ internal sealed record Gauge(
     bool Partial = false
 )
 {
-    /// <summary>Some words on it, and after them on which days it rests.</summary>
+    /// <summary>Appends to a text a note on which days the value is based on.</summary>
     public string WithDays(string words) => Known is null || Now.Value is null ? words : $"{words}（{Known}{(Partial ? "，不与上期比较" : "")}）";
 
     public static string Number(decimal? value) => value?.ToString("0.##", CultureInfo.InvariantCulture) ?? "无数据";
@@ -58,7 +58,7 @@ internal sealed record Gauge(
 }
 
 /// <summary>Some measures by one dimension.</summary>
-/// <param name="Heading">What a line is.</param>
+/// <param name="Heading">The heading of the column that names the lines.</param>
 internal sealed record Breakdown(
     string Key,
     string Title,
@@ -69,15 +69,15 @@ internal sealed record Breakdown(
 );
 
 /// <param name="Cells">One for each column.</param>
-/// <param name="About">Said below the name: the organisation of an officer.</param>
-/// <param name="Warning">Why it is pointed out; null where it is not.</param>
+/// <param name="About">Shown below the name: the organisation of an officer.</param>
+/// <param name="Warning">Why the line is flagged; null if it is not.</param>
 internal sealed record BreakdownLine(string Key, string Name, IReadOnlyList<CountedCell> Cells, string? About = null, string? Warning = null);
 
 /// <summary>Where the cases of one level came from.</summary>
 internal sealed record SourceLevel(string Name, CountedCell Cases, IReadOnlyList<SourceShare> Shares);
 
-/// <param name="Percent">Of the level's cases; null where it has none.</param>
-/// <param name="Reference">The same of the reference; null without one.</param>
+/// <param name="Percent">The source's share of the level's cases; null if the level has none.</param>
+/// <param name="Reference">The corresponding share at the reference bureau; null if there is no reference.</param>
 internal sealed record SourceShare(string Name, CountedCell Cases, decimal? Percent, decimal? Reference);
 
 internal sealed record RuleUsed(string Title, DateOnly From, string Sha256);

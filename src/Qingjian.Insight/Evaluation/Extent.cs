@@ -5,10 +5,11 @@ namespace Qingjian.Insight.Evaluation;
 
 /// <summary>An area and some Beijing days, both ends included.</summary>
 /// <param name="Segment">Label of sources that the request is narrowed to.</param>
-/// <param name="End">The last day of the period, of which these days are what has run; null where the caller named no period.</param>
+/// <param name="End">The last day of the full period, of which these days are the elapsed part; null if the caller named no period.</param>
 internal sealed record Extent(string Division, DateOnly From, DateOnly To, string? Segment = null, DateOnly? End = null)
 {
-    /// <summary>上期, as the analysis has it. Where no period is named, days from New Year that are no whole months are taken for a year so far.</summary>
+    /// <summary>The previous period (上期), as the analysis defines it. If no period is named, a range that starts at New Year and ends within a month is treated
+    /// as the year to date.</summary>
     public Extent Before()
     {
         var end = End ?? (From == new DateOnly(To.Year, 1, 1) && To.AddDays(1).Day != 1 ? new(To.Year, 12, 31) : To);
@@ -21,8 +22,8 @@ internal sealed record Extent(string Division, DateOnly From, DateOnly To, strin
     public string AreaName(IDivisions divisions) => DivisionScope.Prefix(Division).Length == 0 ? "全部地区" : divisions.NameOf(Division);
 }
 
-/// <summary>What an address says of an <see cref="Extent"/>: the caller's area and this year where it says nothing.</summary>
-/// <param name="Period">What was chosen to get these days. It decides only what they are compared with.</param>
+/// <summary>An <see cref="Extent"/> as given in a URL's query string. Defaults to the caller's area and this year.</summary>
+/// <param name="Period">The period that was chosen to get these days. It only determines the comparison period.</param>
 internal sealed record AskedExtent(
     string? Division = null,
     DateOnly? From = null,
@@ -31,7 +32,7 @@ internal sealed record AskedExtent(
     Word<AnalysisPeriod>? Period = null
 )
 {
-    /// <summary>Never more than the caller's area, nor days that have not come.</summary>
+    /// <summary>Resolves the extent, limited to the caller's area and to days up to today.</summary>
     public Outcome<Extent> Settle(ModuleDb db, IDivisions divisions)
     {
         var (today, own) = (db.Today, db.Caller.Division);

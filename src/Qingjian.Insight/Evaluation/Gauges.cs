@@ -7,8 +7,8 @@ internal static class Gauges
     internal sealed record Listed(string Group, string Key, int Better = 0);
 
     /// <param name="By">Dimension of its lines.</param>
-    /// <param name="Heading">What a line is.</param>
-    /// <param name="Measures">Its columns; lines stand by the first.</param>
+    /// <param name="Heading">The heading of the column that names the lines.</param>
+    /// <param name="Measures">Its columns; lines are sorted by the first.</param>
     internal sealed record Table(string Key, string Title, string By, string Heading, params IReadOnlyList<string> Measures);
 
     public static readonly IReadOnlyList<Listed> All =

@@ -2,7 +2,7 @@ using Qingjian.Insight.Counting;
 
 namespace Qingjian.Insight.Evaluation;
 
-/// <summary>Patterns in the work of an officer that whoever leads should ask about. They prove nothing, and are kept nowhere.</summary>
+/// <summary>Patterns in an officer's work that a leader should ask about. They prove nothing, and are not stored.</summary>
 internal sealed class IntegrityHints(Reckoner reckoner, EvaluationLaw law)
 {
     /// <param name="Pattern">What the records show.</param>
@@ -10,7 +10,7 @@ internal sealed class IntegrityHints(Reckoner reckoner, EvaluationLaw law)
     /// <param name="Rows">The records.</param>
     internal sealed record Hint(string Kind, string Officer, string Pattern, string Advice, CountedCell Rows);
 
-    /// <param name="Conditions">When something is pointed out, in words.</param>
+    /// <param name="Conditions">The thresholds for a hint, in words.</param>
     internal sealed record Found(string Conditions, IReadOnlyList<Hint> Hints);
 
     // Nobody chose the crew of a draw, and a case or a problem is rightly followed up by those who know it.

@@ -3,20 +3,20 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Evaluation;
 
-/// <summary>One measure, in all and for any member of a dimension.</summary>
+/// <summary>The result of one measure, in total and for any member of a dimension.</summary>
 /// <param name="Head">Its key names dataset and measure.</param>
-/// <param name="Members">Those that have rows; of periods, all.</param>
-/// <param name="Of">Answers for a member without rows too.</param>
+/// <param name="Members">The members that have rows; for a time dimension, all periods.</param>
+/// <param name="Of">Returns the cell of a member, even one without rows.</param>
 internal sealed record Reckoned(MeasureHead Head, CountedCell Total, IReadOnlyList<Member> Members, Func<Member, CountedCell> Of)
 {
     /// <summary>Says which days are on record; null where all are.</summary>
     public string? Known { get; init; }
 
-    /// <summary>Enough of them are to compare it with an earlier period.</summary>
+    /// <summary>Whether enough days are on record for a comparison with an earlier period.</summary>
     public bool IsCovered { get; init; }
 }
 
-/// <summary>Works out measures that are named <c>dataset.measure</c>, and the one that spans two datasets: cases per head.</summary>
+/// <summary>Calculates measures named <c>dataset.measure</c>, and the one measure that spans two datasets: cases per head.</summary>
 internal sealed class Reckoner(Counter counter)
 {
     public const string PerHead = "decisions.per-head";
@@ -26,14 +26,14 @@ internal sealed class Reckoner(Counter counter)
     /// <summary>Whether the caller may read the dataset of a measure.</summary>
     public bool Offers(string key) => counter.Models.Any(model => model.Key == Parts(key).Dataset);
 
-    /// <summary>Announces that a measure will be asked by some dimensions. Comes before <see cref="Read"/>.</summary>
+    /// <summary>Registers that a measure will be requested by some dimensions. Call it before <see cref="Read"/>.</summary>
     public void Expect(string key, Extent extent, string? by)
     {
         foreach (var (dataset, measure) in (key == PerHead ? [Decisions, Heads] : new[] { key }).Select(Parts))
             counter.Expect(dataset, extent.Question(measure, by));
     }
 
-    /// <summary>Reads the datasets of some measures, each once; says why not. Comes before <see cref="Of"/>.</summary>
+    /// <summary>Loads the datasets of some measures, each once, or returns a refusal. Call it before <see cref="Of"/>.</summary>
     public async Task<Refusal?> Read(IEnumerable<string> asked, Extent extent, CancellationToken ct)
     {
         var keys = asked.ToList();

@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Evaluation;
 
-/// <summary>An evaluation as one table, a number a line.</summary>
+/// <summary>An evaluation as one table, with one number per line.</summary>
 internal static class SheetLines
 {
     private sealed record Line(string Part, string Name, string Measure, decimal? Value, string Unit, decimal? Compared = null, string Note = "");

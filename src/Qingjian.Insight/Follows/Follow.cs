@@ -2,12 +2,12 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Insight.Follows;
 
-/// <summary>关注: somebody outside the house wants to be told of changes by mail. No page and no record of the house shows who.</summary>
+/// <summary>关注: a member of the public subscribes to changes by mail. No page or record of the program reveals who.</summary>
 internal sealed class Follow
 {
     public required string Id { get; init; }
 
-    /// <summary>Stands in the links of the mails: who has it can confirm and end.</summary>
+    /// <summary>The secret in the links of the mails; whoever has it can confirm or end the subscription.</summary>
     public required string Code { get; init; }
 
     [Encrypted("公众订阅的邮箱", ByBox = true)]
@@ -27,11 +27,11 @@ internal sealed class Follow
     public DateTimeOffset? AskedAt { get; set; }
     public DateTimeOffset? ConfirmedAt { get; set; }
 
-    /// <summary>All that was public by then is known to him.</summary>
+    /// <summary>The follower already knows everything that was public by this time.</summary>
     public DateTimeOffset ToldAt { get; set; }
 }
 
-/// <summary>What the public needs to reach this house (setting <c>Site:PublicAddress</c>).</summary>
+/// <summary>What the public needs to reach this installation (setting <c>Site:PublicAddress</c>).</summary>
 public sealed class PublicOptions
 {
     /// <summary>Address under which people outside open it, e.g. <c>https://env.example.gov.cn</c>. Links in mails to them begin with it; without it nobody can

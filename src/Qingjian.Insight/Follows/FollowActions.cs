@@ -4,16 +4,17 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Insight.Follows;
 
-/// <summary>关注: ask for mails, confirm by the link in the first one, end by the link in any. The answer never tells whether an address is known.</summary>
+/// <summary>关注: request mails, confirm with the link in the first mail, and end with the link in any mail. The response never reveals whether an address is
+/// known.</summary>
 internal static class FollowActions
 {
-    /// <summary>Asked for one address and not confirmed; more would fill the mailbox of somebody who never asked.</summary>
+    /// <summary>Maximum number of unconfirmed follows for one address; more would flood the mailbox of somebody who never asked.</summary>
     private const int MaxAsked = 3;
 
-    /// <summary>Not confirmed in the whole house.</summary>
+    /// <summary>Maximum number of unconfirmed follows in the whole installation.</summary>
     private const int MaxOpen = 500;
 
-    /// <param name="ByMail">The house can send mails to the public.</param>
+    /// <param name="ByMail">The installation can send mails to the public.</param>
     internal sealed record Ways(bool ByMail);
 
     /// <param name="EnterpriseId">One source.</param>
@@ -50,7 +51,7 @@ internal static class FollowActions
         var open = await db.Follows.AsNoTracking().Where(f => f.ConfirmedAt == null).Select(f => f.SealedAddress).ToListAsync(ct);
         if (open.Count >= MaxOpen)
             return Refusal.Of("follow-many", "现在申请的人太多，请过一天再试，或者改用订阅地址。");
-        // Whoever asks too often is told nothing else: the answer would say that the address is known.
+        // Excess requests get the normal response, because a refusal would reveal that the address is known.
         if (open.Count(each => box.Open(each) == address) >= MaxAsked)
             return null;
         var made = new Follow
@@ -84,7 +85,7 @@ internal static class FollowActions
         if (follow.ConfirmedAt is null)
         {
             follow.ConfirmedAt = follow.ToldAt = db.Now;
-            // Who asked twice is told once.
+            // Remove duplicates, so that somebody who subscribed twice gets one mail.
             var address = box.Open(follow.SealedAddress);
             var same = await db
                 .Follows.Where(f => f.Id != follow.Id && f.EnterpriseId == follow.EnterpriseId && f.Division == follow.Division)
@@ -98,7 +99,7 @@ internal static class FollowActions
     private static async Task<Refusal?> End(string code, IServiceScopeFactory scopes, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();
-        // Who ends it twice has ended it.
+        // Ending a follow that has already ended also succeeds.
         if (await Find(scope, code, ct) is { } follow)
         {
             var db = scope.ServiceProvider.GetRequiredService<InsightDb>();

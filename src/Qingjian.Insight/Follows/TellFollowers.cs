@@ -4,7 +4,8 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Insight.Follows;
 
-/// <summary>Asks whoever wants to follow to confirm, and tells those who have, in one mail a day, what has become public since the last.</summary>
+/// <summary>Mails confirmation requests to new followers, and sends confirmed followers one mail a day with what has become public since the last
+/// mail.</summary>
 [Job("通知关注企业的公众")]
 internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicMail mail, SecretBox box, IOptions<PublicOptions> installation) : IRecurringJob
 {
@@ -59,7 +60,8 @@ internal sealed class TellFollowers(InsightDb db, PublicSources sources, PublicM
         return [.. lines.OrderByDescending(line => line.Known)];
     }
 
-    /// <summary>False when it has to be tried again. Where no mailbox is, nobody follows.</summary>
+    /// <summary>Returns false if the mail was not accepted. If the mailbox does not exist, the follow is deleted; otherwise the mail has to be
+    /// retried.</summary>
     private async Task<bool> Send(Follow follow, string subject, string text, CancellationToken ct)
     {
         var posted = await mail.Send(box.Open(follow.SealedAddress), subject, text, ct);

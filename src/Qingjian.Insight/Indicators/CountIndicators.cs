@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Insight.Indicators;
 
-/// <summary>Works out the indicators of a year from the datasets that the plans name.</summary>
+/// <summary>Calculates the indicators of a year from the datasets that the plans name.</summary>
 internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisions divisions, CallerContext caller, TimeProvider clock)
 {
     private readonly DateOnly today = BeijingTime.DayOf(clock.GetUtcNow());
@@ -66,9 +66,9 @@ internal sealed class CountIndicators(IndicatorLaw law, Counter counter, IDivisi
             return reading;
         var known = rows.Brief(rows.Measures[0]);
         reading = reading with { Days = known is null ? days : $"{days}（{known}）" };
-        // 99.996 % is shown as 100, and is not 100.
+        // Compare exactly: 99.996 % is shown as 100, but does not meet a target of 100.
         var met = measure.How is Aggregate.Rate or Aggregate.Ratio ? 100 * cell.Part >= indicator.Target * cell.Whole : cell.Value >= indicator.Target;
-        // The days without records may hold what a count lacks.
+        // The days without records may account for a count's shortfall.
         var open = known is not null && measure.How is Aggregate.Count or Aggregate.Sum;
         reading = reading with
         {

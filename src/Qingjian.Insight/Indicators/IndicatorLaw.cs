@@ -9,7 +9,7 @@ internal sealed class IndicatorLaw(IOptions<StorageOptions> storage, OwnLaw own)
 
     public bool HasOwn => plans.All.Any(plan => OwnLaw.Has(plan.Path));
 
-    /// <summary>What the program can count: the indicators of the shipped plans that name a dataset. Their targets bind nobody else.</summary>
+    /// <summary>The indicators that the program can count: those of the shipped plans that name a dataset. Their targets do not bind other bureaus.</summary>
     public IReadOnlyList<Indicator> Countable =>
         [
             .. plans
@@ -21,14 +21,14 @@ internal sealed class IndicatorLaw(IOptions<StorageOptions> storage, OwnLaw own)
         ];
 
     /// <summary>The plans of a place, the latest first: the bureau's own where it has any.</summary>
-    /// <param name="holds">Says of a path whether its file holds there.</param>
+    /// <param name="holds">Whether the law file at a path applies to the place.</param>
     public List<LawVersion<IndicatorPlan>> Of(Func<string, bool> holds) =>
         [.. plans.All.Where(plan => HasOwn ? OwnLaw.Has(plan.Path) : holds(plan.Path)).OrderByDescending(plan => plan.From)];
 }
 
 internal sealed record IndicatorPlan(int FirstYear, int PlanYears, IReadOnlyList<Indicator> Indicators)
 {
-    /// <summary>Beginning of the term that a year lies in: a plan that none has followed begins again when its years are over.</summary>
+    /// <summary>The first day of the term that contains a year. A plan without a successor starts again when its years are over.</summary>
     public DateOnly TermOf(int year) => new(year - ((year - FirstYear) % PlanYears), 1, 1);
 }
 
@@ -48,12 +48,12 @@ internal enum IndicatorSpan
     Plan,
 }
 
-/// <summary>One measure of a dataset, and the least that it is to reach.</summary>
+/// <summary>One measure of a dataset, and its minimum target.</summary>
 /// <param name="Binding">约束性; else 预期性.</param>
-/// <param name="Forecast">The measure that says how it will stand at the end of the year.</param>
+/// <param name="Forecast">The measure that predicts the value at the end of the year.</param>
 /// <param name="Uncounted">Why it has no dataset, in Chinese.</param>
-/// <param name="Reached">What the plan says was reached before it, as it is printed.</param>
-/// <param name="CountedAs">Of an uploaded one: the name of the shipped indicator whose way of counting it took.</param>
+/// <param name="Reached">The baseline value before the plan, as printed in the plan.</param>
+/// <param name="CountedAs">For an uploaded indicator: the name of the shipped indicator whose counting method it uses.</param>
 internal sealed record Indicator(
     string Code,
     string Name,

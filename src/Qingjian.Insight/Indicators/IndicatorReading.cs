@@ -29,16 +29,16 @@ internal enum IndicatorStanding
 /// <summary>One indicator as it stands.</summary>
 /// <param name="Definition">What is counted; or why nothing is.</param>
 /// <param name="Days">Which days are counted, in words.</param>
-/// <param name="Reached">What the plan says was reached before it.</param>
+/// <param name="Reached">The baseline value before the plan, as the plan states it.</param>
 internal sealed record IndicatorReading(string Code, string Name, decimal Target, string Unit, bool Binding, string Definition, string Days, string? Reached)
 {
     /// <summary>Null where it cannot be counted.</summary>
     public CountedCell? Cell { get; init; }
 
-    /// <summary>At the end of the year; null for a year that is over, and where nothing says.</summary>
+    /// <summary>The expected value at the end of the year; null for a past year, or if there is no basis for a forecast.</summary>
     public decimal? Forecast { get; init; }
 
-    /// <summary>How the forecast comes about.</summary>
+    /// <summary>How the forecast is calculated, in words.</summary>
     public string? ForecastBy { get; init; }
     public IndicatorStanding Standing { get; init; } = IndicatorStanding.Unknown;
     public IReadOnlyList<CountedGroup> Counties { get; init; } = [];

@@ -2,7 +2,7 @@ using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Insight.Indicators;
 
-/// <summary>For the opening guide: whether the bureau has targets of its own. Having none is no lack.</summary>
+/// <summary>For the opening guide: whether the bureau has targets of its own. Having none is not reported as a gap.</summary>
 internal sealed class OwnTargets(IndicatorLaw law) : IOpeningSource
 {
     public Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct) =>

@@ -1,9 +1,9 @@
 namespace Qingjian.Insight.Indicators;
 
-/// <summary>规划指标 for the page, and the same as one table.</summary>
+/// <summary>规划指标 for the page, and as an exported table.</summary>
 internal static class ReadIndicators
 {
-    /// <param name="Year">This one where none is asked.</param>
+    /// <param name="Year">Defaults to the current year.</param>
     /// <param name="Division">Division code: only rows in it.</param>
     /// <param name="Segment">Label of sources.</param>
     internal sealed record Scope(int? Year = null, string? Division = null, string? Segment = null);

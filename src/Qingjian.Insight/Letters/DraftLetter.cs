@@ -2,7 +2,8 @@ using Qingjian.Insight.Disclosure;
 
 namespace Qingjian.Insight.Letters;
 
-/// <summary>起草联合惩戒函. What it says of the party and the decision is the published text; a person adds whom he asks for what, and by which law.</summary>
+/// <summary>起草联合惩戒函. The letter describes the party and the decision with the published text. A person adds the recipient, the requested measures and their
+/// legal basis.</summary>
 internal static class DraftLetter
 {
     internal sealed record Request(
@@ -14,7 +15,7 @@ internal static class DraftLetter
 
     internal sealed record Drafted(string Id);
 
-    /// <summary>Why no letter may rest on a decision; null when one may.</summary>
+    /// <summary>Why no letter may be based on a decision; null if one may.</summary>
     public static Refusal? Unfounded(Publication publication) =>
         publication.Fell()
         ?? (

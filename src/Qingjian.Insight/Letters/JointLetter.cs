@@ -14,7 +14,7 @@ internal enum JointLetterState
     [Label("已回复", Tone.Good)]
     Answered,
 
-    /// <summary>Its decision fell, or credit was repaired: the other authority has to be told.</summary>
+    /// <summary>The decision was undone, or credit was repaired, so the other authority has to be notified.</summary>
     [Label("待通知停止", Tone.Near)]
     Recalling,
 
@@ -25,7 +25,7 @@ internal enum JointLetterState
     Dropped,
 }
 
-/// <summary>联合惩戒建议函: one other authority is told of a published decision and asked to act on it.</summary>
+/// <summary>联合惩戒建议函: notifies one other authority of a published decision and asks it to act.</summary>
 internal sealed class JointLetter : IStateful<JointLetterState>
 {
     public required string Id { get; init; }
@@ -84,7 +84,7 @@ internal sealed class JointLetter : IStateful<JointLetterState>
     }
 }
 
-/// <summary>From the draft to the reply, and back when the decision no longer bears it.</summary>
+/// <summary>From the draft to the reply, and to the recall when the decision no longer supports the letter.</summary>
 internal static class LetterStateMachine
 {
     public static readonly StateMachine<JointLetter, JointLetterState> Table = new StateMachine<JointLetter, JointLetterState>("joint-letter", "联合惩戒函")

@@ -2,11 +2,11 @@ using Qingjian.Insight.Disclosure;
 
 namespace Qingjian.Insight.Letters;
 
-/// <summary>The decision behind a letter fell, was held back or repaired: a draft is dropped, what went out has to be called back.</summary>
+/// <summary>The decision behind a letter was undone, withheld or repaired. A draft is dropped; a sent letter has to be recalled.</summary>
 internal sealed class LoseGround : EntityAction<JointLetter, LoseGround.Why>
 {
     /// <param name="Reason">A whole sentence for the other authority.</param>
-    /// <param name="By">Last day to tell it.</param>
+    /// <param name="By">Last day to notify that authority.</param>
     internal sealed record Why(string Reason, DateOnly By) : IHasReason;
 
     public override Task<Refusal?> Execute(JointLetter entity, Why request, UnitOfWork work)
@@ -15,13 +15,13 @@ internal sealed class LoseGround : EntityAction<JointLetter, LoseGround.Why>
             entity.State = JointLetterState.Dropped;
         else
             (entity.RecallReason, entity.RecallBy) = (request.Reason, request.By);
-        // One letter is one commit: should the program die here, the others are told then.
+        // Each letter has its own commit. Publish the event again, so that the remaining letters are handled if the program crashes here.
         work.Publish(new PublicationMoved(entity.PublicationId));
         return Task.FromResult<Refusal?>(null);
     }
 }
 
-/// <summary>Hears how a publication stands and tells its letters.</summary>
+/// <summary>Updates the letters of a publication when its state changes.</summary>
 [StoredName("Qingjian.Insight.Letters.WatchLetters", Title = "决定不再公示时停止联合惩戒")]
 internal sealed class WatchLetters(InsightDb db, Workflow<JointLetter> workflow, Rulebook book) : IHandle<PublicationMoved>
 {

@@ -2,7 +2,7 @@ using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Insight.Letters;
 
-/// <summary>通知停止: a second letter to the same authority, with the reason that the house knows.</summary>
+/// <summary>通知停止: a second letter to the same authority, with the reason that the program already knows.</summary>
 [Issues("SANCTION-END")]
 internal sealed class RecallLetter : EntityAction<JointLetter, EmptyRequest>
 {

@@ -5,7 +5,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Models;
 
-/// <summary>Whether the clues of a model are worth their visits. Only a whole band above or below the bar decides.</summary>
+/// <summary>Whether the clues of a model are worth their visits. This is decided only when the whole confidence band is above or below the bar.</summary>
 internal enum ModelWorth
 {
     [Label("还没有结论")]
@@ -46,11 +46,11 @@ internal static class ModelResults
 
     internal sealed record Grouping(string Key, string Title, IReadOnlyList<Line> Lines);
 
-    /// <summary>What one way of choosing whom to visit finds.</summary>
+    /// <summary>The find rate of one way of choosing whom to visit.</summary>
     internal sealed record Way(string Name, Rate Rate);
 
-    /// <param name="Ways">The last is that of routine checks.</param>
-    /// <param name="Bar">Percent of finds that a model has to beat: that of routine checks, and at least what the rule asks.</param>
+    /// <param name="Ways">The last way is routine checks.</param>
+    /// <param name="Bar">The find rate in percent that a model has to beat: that of routine checks, but at least the rule's minimum.</param>
     internal sealed record Answer(
         Extent Extent,
         int BandPercent,
@@ -106,7 +106,7 @@ internal static class ModelResults
         Line LineOf(Member member, IReadOnlyList<CountedCell> hits, IReadOnlyList<CountedCell> raised)
         {
             var (precision, yielded) = (Banded(raised[3]), Banded(raised[4]));
-            // Clues that are all dismissed at the desk cost no visit and bring nothing either.
+            // Clues that are all dismissed in the office cost no visit but find nothing either, so a low yield also fails.
             var (visited, ended) = (Telling(precision), Telling(yielded));
             var worth =
                 visited?.High < bar || ended?.High < rule.WorthPercent ? ModelWorth.Fails

@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Models;
 
-/// <summary>What the models have brought, and what other settings would have.</summary>
+/// <summary>The results of the models, and the results that other settings would have given.</summary>
 internal static class ModelsModule
 {
     public static void MapModels(this IEndpointRouteBuilder app)

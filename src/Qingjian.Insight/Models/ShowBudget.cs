@@ -13,15 +13,15 @@ internal static class ShowBudget
     /// <param name="Budget">Null where the bureau set the threshold itself, or the version has no budgets.</param>
     internal sealed record Setting(DateOnly From, decimal? Budget, decimal ClueFrom);
 
-    /// <summary>The clues that the score raised by itself in one month, by what came of them.</summary>
+    /// <summary>The clues that the score raised automatically in one month, by outcome.</summary>
     /// <param name="Unknown">Still open, or handed to another authority.</param>
     /// <param name="Groundless">Unfounded and dismissed ones per 100 of today's outlets; null without outlets, or before any has a verdict.</param>
     internal sealed record Month(DateOnly First, int Clues, int Found, int Unfounded, int Dismissed, int Unknown, decimal? Groundless);
 
     /// <param name="Coming">A version that is enacted and begins later.</param>
-    /// <param name="OwnModels">The bureau changed weights or thresholds of models, with which the choices were not measured.</param>
-    /// <param name="Outlets">Monitored in the caller's area.</param>
-    /// <param name="Months">The running one first, without empty ones before the installation.</param>
+    /// <param name="OwnModels">The bureau changed weights or thresholds of models, so the budget choices were measured with different ones.</param>
+    /// <param name="Outlets">The number of monitored outlets in the caller's area.</param>
+    /// <param name="Months">The current month first, omitting empty months before the system was installed.</param>
     internal sealed record Answer(
         Setting Present,
         Setting? Coming,

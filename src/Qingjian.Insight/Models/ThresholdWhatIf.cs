@@ -4,12 +4,12 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Models;
 
-/// <summary>One model under other thresholds of its own, held against what officers found behind its hits.</summary>
+/// <summary>Replays one model with different thresholds, and compares the result with what officers found for its hits.</summary>
 internal static class ThresholdWhatIf
 {
     private const int MaxListed = 200;
 
-    /// <param name="Verdict">Of the clue that it stood behind; null where there is none.</param>
+    /// <param name="Verdict">The verdict of the clue that the hit contributed to; null if there is none.</param>
     /// <param name="Path">Console address of the finding, or else of its data.</param>
     internal sealed record Row(
         string Enterprise,
@@ -23,10 +23,10 @@ internal static class ThresholdWhatIf
     );
 
     /// <param name="Findings">How many the model has in the days asked.</param>
-    /// <param name="Kept">Of those that were reckoned anew.</param>
+    /// <param name="Kept">The recalculated findings that would remain.</param>
     /// <param name="Present">Hits in the sample under the thresholds in force.</param>
-    /// <param name="Added">Hits there that only the tried ones find.</param>
-    /// <param name="Dropped">Hits there that they do not find.</param>
+    /// <param name="Added">Hits in the sample that only the trial thresholds find.</param>
+    /// <param name="Dropped">Hits in the sample that the trial thresholds miss.</param>
     /// <param name="Rows">The findings that are lost, the hits that are added, the findings that are kept.</param>
     internal sealed record Answer(
         int Findings,
@@ -39,7 +39,7 @@ internal static class ThresholdWhatIf
         IReadOnlyList<Row> Rows
     );
 
-    /// <summary>The thresholds are asked as <c>P31.evidence:20,P31.rise_evidence:30</c>.</summary>
+    /// <summary>The thresholds are passed as <c>P31.evidence:20,P31.rise_evidence:30</c>.</summary>
     public static async Task<Outcome<Answer>> Handle(
         string code,
         string? thresholds,

@@ -5,18 +5,19 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Models;
 
-/// <summary>阈值试算: the hits of past days under another threshold or other weights. Of a clue that would have been added nothing is known: nobody went.</summary>
+/// <summary>阈值试算: replays the hits of past days with another threshold or other weights. The outcome of a clue that would have been added is unknown, because
+/// nobody visited.</summary>
 internal static class WhatIf
 {
     private const int Steps = 20,
         MaxListed = 500;
 
-    /// <param name="ClueFrom">Combined score from which a clue is raised; that of the rule where none is asked.</param>
+    /// <param name="ClueFrom">The combined score at which a clue is raised; defaults to that of the rule.</param>
     /// <param name="Weights">Such as <c>P02:0.3,P04:0</c>.</param>
-    /// <param name="Along">Code of the model along whose weight the curve runs; along the threshold where none is asked.</param>
+    /// <param name="Along">Code of the model whose weight the curve varies; by default the curve varies the threshold.</param>
     internal sealed record Settings(decimal? ClueFrom = null, string? Weights = null, string? Along = null);
 
-    /// <summary>Clues by what is known of them.</summary>
+    /// <summary>Counts of clues by outcome.</summary>
     internal sealed record Known(int Found, int Unfounded, int Unknown)
     {
         public static Known Of(List<bool?> found) => new(found.Count(one => one == true), found.Count(one => one == false), found.Count(one => one is null));
@@ -25,8 +26,8 @@ internal static class WhatIf
     /// <param name="At">The threshold or the weight.</param>
     internal sealed record Point(decimal At, Known Kept, Known Lost, int Added);
 
-    /// <param name="Weight">In the rule.</param>
-    /// <param name="Thresholds">Those of its own that can be tried.</param>
+    /// <param name="Weight">The model's weight in the rule.</param>
+    /// <param name="Thresholds">The model's own thresholds that can be varied.</param>
     internal sealed record Model(string Code, string Name, decimal Weight, IReadOnlyList<ModelThreshold> Thresholds);
 
     /// <param name="Verdict">Null for a clue that was never raised, or that the caller may not see.</param>
@@ -44,8 +45,8 @@ internal static class WhatIf
 
     /// <param name="RuleFrom">First day of the newest version, which is what is tuned.</param>
     /// <param name="ClueFrom">Its threshold.</param>
-    /// <param name="Chosen">Under the settings that are asked.</param>
-    /// <param name="Rows">The clues behind that, those that change first.</param>
+    /// <param name="Chosen">The result under the requested settings.</param>
+    /// <param name="Rows">The clues behind that result, changed ones first.</param>
     internal sealed record Answer(
         Extent Extent,
         DateOnly RuleFrom,
@@ -77,7 +78,7 @@ internal static class WhatIf
             || !(await hits.Past(extent.Division, extent.From, extent.To, rule, ct)).Try(out var past, out why)
         )
             return why;
-        // A clue is registered a moment after it is told, which may be the next day.
+        // No end date is set: a clue is registered a moment after it is raised, which may be on the next day.
         var raised = (await clues.Of(new(Division: extent.Division, From: extent.From), ct)).ToLookup(clue => (clue.OutletId, clue.ToldAt));
         var weighed = Weighed(rule);
         var chosen = weighed(rule.ClueFrom);
@@ -119,7 +120,7 @@ internal static class WhatIf
             Patterns = new Dictionary<string, Pattern>(rule.Patterns) { [check.Code] = check },
         };
 
-    /// <summary>Pairs of key and number. What is no number is out of every range, and refused as such.</summary>
+    /// <summary>Parses pairs of key and number. An unparsable value becomes -1, which is outside every range and is refused as such.</summary>
     public static Dictionary<string, decimal> NumbersOf(string? asked) =>
         CountQuestion
             .Parts(asked, ',')

@@ -3,19 +3,19 @@ using Qingjian.Insight.Evaluation;
 
 namespace Qingjian.Insight.Portraits;
 
-/// <summary>Of whom a portrait can be drawn.</summary>
+/// <summary>An enterprise, industry, park or agency of which a portrait can be made.</summary>
 /// <param name="Key">Its member of the kind's dimension.</param>
 /// <param name="About">A few words beside the name.</param>
-/// <param name="Peers">Those with the same words are compared with one another, e.g. 同行业企业.</param>
-/// <param name="Members">Its enterprises, or the officers on post on an average day.</param>
+/// <param name="Peers">The name of its peer group, e.g. 同行业企业. Subjects in the same group are compared with one another.</param>
+/// <param name="Members">The number of its enterprises, or of its officers on post on an average day.</param>
 /// <param name="Monitored">Its enterprises that have a logger.</param>
 /// <param name="Area">Where its peers are: the city of an enterprise, else the area that was asked.</param>
 internal sealed record Sitter(string Key, string Name, string About, string Peers, decimal Members, decimal Monitored, string Area);
 
-/// <summary>All of a kind in an area. Enterprises are those of today, whichever days are asked.</summary>
+/// <summary>Lists all subjects of a kind in an area. The enterprises are today's, whichever days are requested.</summary>
 internal sealed class GatherSitters(ISources sources, IParks parks, IDivisions divisions, Counter counter)
 {
-    /// <summary>An industry with fewer is too small a field: its enterprises are compared with those of all such industries.</summary>
+    /// <summary>An industry with fewer enterprises is too small for comparison; its enterprises are compared with those of all such industries.</summary>
     private const int MinOfIndustry = 5;
 
     public async Task<Outcome<List<Sitter>>> Of(PortraitKind kind, Extent extent, CancellationToken ct)

@@ -2,7 +2,7 @@ using Qingjian.Insight.Evaluation;
 
 namespace Qingjian.Insight.Portraits;
 
-/// <summary>The sitters of a kind at a glance; first those who stand out for the worse in most traits.</summary>
+/// <summary>The subjects of a kind at a glance. Those that stand out negatively in most traits come first.</summary>
 internal static class ListPortraits
 {
     private const int Max = 48;
@@ -10,7 +10,7 @@ internal static class ListPortraits
     internal sealed record Tag(string Word, Tone Tone);
 
     /// <param name="Percentiles">One for each trait.</param>
-    /// <param name="Partial">No trait in which it has a rank is on record for enough of the days.</param>
+    /// <param name="Partial">None of the traits in which the subject is ranked is on record for enough days.</param>
     internal sealed record Card(string Key, string Name, string About, IReadOnlyList<Tag> Tags, IReadOnlyList<int?> Percentiles, bool Partial);
 
     /// <param name="Total">How many there are, shown or not.</param>

@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Portraits;
 
-/// <summary>One trait of all sitters of a kind.</summary>
+/// <summary>The values of one trait for all subjects of a kind.</summary>
 internal sealed class TraitValues(Trait trait, Selection selection)
 {
     private readonly Dictionary<string, Selection.Part> parts = selection.Parts().ToDictionary(part => part.Members[0].Key);
@@ -13,16 +13,16 @@ internal sealed class TraitValues(Trait trait, Selection selection)
     public Trait Trait => trait;
     public Measure Measure => selection.Measures[0];
 
-    /// <summary>Says which days are on record, where they are too few to compare them with others.</summary>
+    /// <summary>Says which days are on record, if they are too few for a comparison.</summary>
     public string? Known => selection.IsCovered(Measure, []) ? null : selection.Brief(Measure);
 
     /// <summary>Nobody has a row, or too little is on record. Later days cannot be compared with these.</summary>
     public bool IsEmpty => selection.Rows.Count == 0 || Known is not null;
 
-    /// <summary>The number as it is counted, with the address of its rows.</summary>
+    /// <summary>The raw count, with the address of its rows.</summary>
     public CountedCell Cell(Sitter sitter) => selection.Cells(parts.GetValueOrDefault(sitter.Key) ?? new([new(sitter.Key, sitter.Name)], []))[0];
 
-    /// <summary>The number as it is compared; null where nothing is known.</summary>
+    /// <summary>The value used for comparison, divided by the subject's size where the trait requires it; null if unknown.</summary>
     public decimal? Of(Sitter sitter)
     {
         var counted = unknown ? null : CountedCell.Of(Measure, parts.GetValueOrDefault(sitter.Key)?.Rows ?? [], "").Value;

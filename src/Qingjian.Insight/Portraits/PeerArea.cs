@@ -3,7 +3,8 @@ using Qingjian.Insight.Evaluation;
 
 namespace Qingjian.Insight.Portraits;
 
-/// <summary>The area in which sitters are compared, read as every reader of all of it would, so that a portrait is the same whoever asks.</summary>
+/// <summary>The area in which subjects are compared. It is read with the rights of a reader of the whole area, so that a portrait is the same for every
+/// caller.</summary>
 internal sealed class PeerArea(IServiceScopeFactory scopes, Extent extent) : IAsyncDisposable
 {
     private readonly AsyncServiceScope reader = scopes.AsReaderOf(extent.Division, extent.Segment);

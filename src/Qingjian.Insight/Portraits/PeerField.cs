@@ -4,11 +4,11 @@ namespace Qingjian.Insight.Portraits;
 /// <param name="Percentile">Percent of the others with a lower value, the equal ones counting half.</param>
 /// <param name="Above">How many have a higher one.</param>
 /// <param name="Below">How many have a lower one.</param>
-/// <param name="Of">How many have a value, itself among them.</param>
-/// <param name="Median">Of all of these.</param>
+/// <param name="Of">How many peers have a value, including the subject itself.</param>
+/// <param name="Median">The median of those values.</param>
 internal sealed record PeerRank(int Percentile, int Above, int Below, int Of, decimal Median);
 
-/// <summary>Sitters who are compared with one another, trait by trait.</summary>
+/// <summary>Subjects that are compared with one another, trait by trait.</summary>
 internal sealed class PeerField
 {
     /// <summary>With fewer values, or fewer traits in common, a comparison says nothing.</summary>
@@ -40,10 +40,10 @@ internal sealed class PeerField
 
     public IReadOnlyList<Sitter> Sitters { get; }
 
-    /// <summary>One for each trait; null where it, or too many of its peers, have no value.</summary>
+    /// <summary>One rank for each trait; null if the subject, or too many of its peers, have no value.</summary>
     public IReadOnlyList<PeerRank?> Ranks(Sitter sitter) => ranks[sitter.Key];
 
-    /// <summary>The values of a trait from the least to the greatest, evenly thinned to at most so many.</summary>
+    /// <summary>The values of a trait in ascending order, sampled evenly if there are more than the maximum.</summary>
     public IReadOnlyList<decimal> Spread(int trait, int max) =>
         sorted[trait] is var all && all.Length <= max
             ? all

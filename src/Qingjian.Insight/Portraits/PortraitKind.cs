@@ -9,25 +9,25 @@ internal enum Per
     /// <summary>Its enterprises, or the officers of an agency.</summary>
     Member,
 
-    /// <summary>Those of its enterprises that have a logger. Of others nothing is known, which is not nought.</summary>
+    /// <summary>The number of its enterprises that have a logger. The values of the others are unknown, not zero.</summary>
     Monitored,
 }
 
-/// <summary>One side of a portrait: a measure of the data model.</summary>
+/// <summary>One axis of a portrait: a measure of the data model.</summary>
 /// <param name="Title">Short, for the radar.</param>
 /// <param name="Better">1 where more is better, −1 where less is, 0 where neither.</param>
-/// <param name="By">The dimension that names the sitter, where it is not that of the kind.</param>
+/// <param name="By">The dimension that identifies the subject, if it differs from that of the kind.</param>
 internal sealed record Trait(string Title, string Dataset, string Measure, int Better, Per Per = Per.Nothing, string? By = null);
 
-/// <summary>What a count of the sitter is made of.</summary>
+/// <summary>A breakdown of one of the subject's counts.</summary>
 /// <param name="Of">The count.</param>
-/// <param name="Dimension">By what it is parted.</param>
+/// <param name="Dimension">The dimension by which the count is broken down.</param>
 internal sealed record Makeup(string Title, Trait Of, string Dimension);
 
-/// <summary>Of what a portrait can be drawn.</summary>
-/// <param name="Key">In addresses.</param>
-/// <param name="By">The dimension that names the sitter.</param>
-/// <param name="Each">Stands before the title of a count that is divided.</param>
+/// <summary>A kind of subject of which portraits can be made.</summary>
+/// <param name="Key">The key used in URLs.</param>
+/// <param name="By">The dimension that identifies the subject.</param>
+/// <param name="Each">The prefix for the title of a count that is divided by size, e.g. 人均.</param>
 internal sealed record PortraitKind(string Key, string By, string Each, IReadOnlyList<Trait> Traits, IReadOnlyList<Makeup> Makeups)
 {
     private static readonly Trait Hits = new("模型命中", "model-hits", "standing", -1, Per.Monitored),
@@ -76,7 +76,7 @@ internal sealed record PortraitKind(string Key, string By, string Each, IReadOnl
                 [new("检查的起因", AgencyVisits, "trigger"), new("查办的违法行为", AgencyCases, "cause")]
             );
 
-    /// <summary>Null for a word that names none.</summary>
+    /// <summary>Null for an unknown key.</summary>
     public static PortraitKind? Find(string key) => Array.Find([Enterprise, Industry, Park, Agency], kind => kind.Key == key);
 
     public string TitleOf(Trait trait) => trait.Per is Per.Nothing ? trait.Title : Each + trait.Title;

@@ -11,24 +11,24 @@ internal sealed record PortraitSentence(string Say, Tone Tone, string Path);
 /// <summary>Puts into words what stands out, what has changed, and what makes two alike. Each sentence follows from the numbers beside it.</summary>
 internal sealed class PortraitWords(PortraitKind kind, IReadOnlyList<TraitValues> traits, PeerField field)
 {
-    /// <summary>Percentiles from the middle at which a trait stands out, and up to which two are alike in it.</summary>
+    /// <summary>The distance in percentiles from the middle at which a trait stands out, and the distance up to which two subjects are alike in it.</summary>
     private const int Far = 25,
         Close = 15;
 
-    /// <summary>Rows in either period without which a sum, mean or median is not said to have changed.</summary>
+    /// <summary>The minimum number of rows in each period for reporting a change in a sum, mean or median.</summary>
     private const int MinRows = 3;
 
     /// <summary>Percentage points below which two rates do not differ, however many hours they are counted over.</summary>
     private const int MinPoints = 2;
 
-    /// <summary>The traits in which it stands out, the farthest first.</summary>
+    /// <summary>The traits in which the subject stands out, the most extreme first.</summary>
     public IEnumerable<int> Outstanding(Sitter sitter) =>
         from each in field.Ranks(sitter).Index()
         where each.Item is { } rank && Math.Abs(rank.Percentile - 50) >= Far && IsApart(each.Index, traits[each.Index].Of(sitter)!.Value, rank.Median)
         orderby Math.Abs(each.Item!.Percentile - 50) descending
         select each.Index;
 
-    /// <summary>Whether its ranks all rest on too few of the days to say that nothing stands out.</summary>
+    /// <summary>Whether all of the subject's ranks are based on too few days to say that nothing stands out.</summary>
     public bool IsPartial(Sitter sitter) => field.Ranks(sitter).Zip(traits).All(each => each.First is null || each.Second.Known is not null);
 
     /// <summary>E.g. 立案偏高.</summary>
@@ -48,7 +48,7 @@ internal sealed class PortraitWords(PortraitKind kind, IReadOnlyList<TraitValues
         );
     }
 
-    /// <summary>Null where it has not changed by more than chance would change it.</summary>
+    /// <summary>Null if the change is no larger than chance would cause.</summary>
     public PortraitSentence? Change(Sitter sitter, int at, decimal? before, CountedCell then)
     {
         var cell = traits[at].Cell(sitter);
@@ -75,7 +75,7 @@ internal sealed class PortraitWords(PortraitKind kind, IReadOnlyList<TraitValues
         return Math.Abs(widest.Gap) > Far ? $"{near}；它的{Title(widest.At)}更{(widest.Gap > 0 ? "高" : "低")}。" : $"{near}。";
     }
 
-    // Counts and rates by two standard errors; other numbers by half.
+    // Counts and rates must differ by two standard errors; other numbers by half of the earlier value.
     private static bool Differ(Aggregate how, CountedCell now, CountedCell then)
     {
         var (gap, parts) = ((double)Math.Abs(now.Value!.Value - then.Value!.Value), (double)(now.Part + then.Part));

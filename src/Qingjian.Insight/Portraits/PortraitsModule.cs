@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Portraits;
 
-/// <summary>画像: an enterprise, an industry, a park or an agency among its like, counted from the data model.</summary>
+/// <summary>画像: an enterprise, an industry, a park or an agency among its peers, counted from the data model.</summary>
 internal static class PortraitsModule
 {
     public static void AddPortraits(this IServiceCollection services) => services.AddScoped<GatherSitters>().AddScoped<MeasureSitters>();

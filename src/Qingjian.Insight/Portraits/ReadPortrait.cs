@@ -4,7 +4,8 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Insight.Portraits;
 
-/// <summary>One portrait: its traits among its peers and against the period before, in numbers and words, and who is most like it.</summary>
+/// <summary>One portrait: the subject's traits compared with its peers and with the previous period, in numbers and words, and its most similar
+/// peers.</summary>
 internal static class ReadPortrait
 {
     private const int MaxDots = 60,
@@ -12,10 +13,10 @@ internal static class ReadPortrait
         MaxParts = 6;
 
     /// <param name="Better">1 where more is better, −1 where less is, 0 where neither.</param>
-    /// <param name="Value">As it is compared; null where nothing is known.</param>
-    /// <param name="Cell">As it is counted.</param>
+    /// <param name="Value">The value used for comparison; null if unknown.</param>
+    /// <param name="Cell">The raw count.</param>
     /// <param name="Spread">The values of its peers, thinned where they are many.</param>
-    /// <param name="Known">Says which days are on record, where they are too few to compare it with the period before.</param>
+    /// <param name="Known">Says which days are on record, if they are too few for a comparison with the previous period.</param>
     internal sealed record Side(
         string Title,
         MeasureHead Measure,
@@ -37,7 +38,7 @@ internal static class ReadPortrait
     internal sealed record Parted(string Title, string Unit, IReadOnlyList<Part> Parts);
 
     /// <param name="Peers">Whom it is compared with.</param>
-    /// <param name="PeerCount">How many they are, itself among them.</param>
+    /// <param name="PeerCount">The size of the peer group, including the subject.</param>
     internal sealed record Portrait(
         ListPortraits.Card Card,
         Extent Extent,
@@ -104,7 +105,7 @@ internal static class ReadPortrait
                     )
             )
             .ToList();
-        // Peers beyond the area that he asked for count in the figures and are not named.
+        // Peers outside the requested area count in the figures but are not named.
         var named = shown.Select(each => each.Key).ToHashSet();
         var nearest =
             from near in field.Nearest(sitter).Where(each => named.Contains(each.Peer.Key)).Take(MaxNear)

@@ -5,8 +5,8 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Publicity;
 
-/// <summary>事前公示 (处罚法 art 39): who may enforce, with what powers, in which steps, and how to object. All of it is read from the registry and from the law
-/// that the cases run on, so it cannot say otherwise.</summary>
+/// <summary>事前公示 (处罚法 art 39): who may enforce, with what powers, in which steps, and how to object. All of it is read from the registry and from the law files
+/// that the cases use, so it cannot contradict them.</summary>
 internal static class PublicPowers
 {
     internal sealed record Body(string Name, string Area, string Address, string Phone, string? ReviewBody, string? Court, string? Hearing);
@@ -14,7 +14,7 @@ internal static class PublicPowers
     /// <param name="Fine">The range; each with its condition where the article has several.</param>
     internal sealed record Power(string Cause, string Violates, string Basis, string Fine, string Further, bool Confirmed)
     {
-        /// <summary>Where the power is shared, has to be conferred, or holds in one place only.</summary>
+        /// <summary>A note on whether the power is shared, has to be conferred, or applies in one place only.</summary>
         public string? Limited { get; init; }
     }
 
@@ -26,7 +26,7 @@ internal static class PublicPowers
 
     internal sealed record Plan(string By, string Area, int Enterprises, IReadOnlyList<int> Quarters);
 
-    /// <summary>As things stand on one Beijing day.</summary>
+    /// <summary>The published information on one Beijing day.</summary>
     internal sealed record Charter(
         DateOnly Day,
         IReadOnlyList<Body> Agencies,
@@ -37,7 +37,7 @@ internal static class PublicPowers
         IReadOnlyList<Plan> Plans
     );
 
-    /// <summary>An officer as he shows himself at the gate (ruling U14).</summary>
+    /// <summary>An officer as he identifies himself on arriving at a site (ruling U14).</summary>
     internal sealed record Holder(string Name, string Organisation, string Certificate, DateOnly ValidTo);
 
     private static readonly string[] Procedure = ["case_filing", "statement", "hearing_notify", "decision", "service", "disclosure", "pay_fine"];
@@ -56,7 +56,7 @@ internal static class PublicPowers
         var agencies = await system.ServiceProvider.GetRequiredService<IOfficers>().Agencies(ct);
         var plans = await system.ServiceProvider.GetRequiredService<IVisitPlans>().Of(today.Year, ct);
         var causes = book.Causes(today).For(today).Where(cause => !cause.Basis.HigherLevel).ToList();
-        // An example is nobody's benchmark.
+        // An example table is not an official benchmark.
         var tables = causes.DistinctBy(cause => cause.Code).SelectMany(cause => book.DiscretionFor(cause.Code, today)).Where(table => !table.ExampleOnly);
         return TypedResults.Ok(
             new Charter(
@@ -97,7 +97,7 @@ internal static class PublicPowers
     private static Power PowerOf(Cause cause, IDivisions divisions)
     {
         var (basis, tiers) = (cause.Basis, cause.Basis.Tiers);
-        // What every tier has is said once.
+        // Sanctions that all tiers share are listed once.
         var shared = tiers[0].BesideTheFine().Where(words => tiers.All(tier => tier.BesideTheFine().Contains(words))).ToList();
         var besides = tiers.SelectMany(tier => tier.BesideTheFine().Except(shared).Select(words => Under(tier, words, "一般情形")));
         string?[] limits = [basis.Area is { } area ? $"适用于{divisions.NameOf(area)}" : null, basis.Authority];

@@ -10,7 +10,7 @@ namespace Qingjian.Insight.Publicity;
 /// <summary>Everything that was made public of one case, or sent out because of its decision, and what could be announced now.</summary>
 internal static class PublicityOfCase
 {
-    /// <summary>One thing with a page of its own.</summary>
+    /// <summary>One entity with a page of its own.</summary>
     /// <param name="Kind">Chinese word for what it is.</param>
     /// <param name="Title">Its name.</param>
     /// <param name="State">Chinese word for its state.</param>
@@ -18,17 +18,17 @@ internal static class PublicityOfCase
     /// <param name="PublicationId">The publication it is or follows from; null for a notice.</param>
     internal sealed record Line(string Kind, string Title, string State, string? Path, string? PublicationId)
     {
-        /// <summary>What is to be done next with a publication; null where nothing is, and for other kinds.</summary>
+        /// <summary>The next step for a publication; null if there is none, and for other kinds of entity.</summary>
         public NextStep? Next { get; init; }
     }
 
     /// <param name="Step">Chinese.</param>
     /// <param name="By">Who does it.</param>
-    /// <param name="DueAt">Its last instant; null while the calendar does not reach.</param>
+    /// <param name="DueAt">The deadline; null while the calendar does not cover it.</param>
     internal sealed record NextStep(string Step, string By, DateTimeOffset? DueAt);
 
     /// <param name="Lines">Notices, then each publication with what followed from it.</param>
-    /// <param name="Hearing">When the hearing is that can be announced; null when there is none.</param>
+    /// <param name="Hearing">The time of the hearing that can be announced; null if there is none.</param>
     /// <param name="Unserved">Papers that can be served by a notice.</param>
     internal sealed record View(IReadOnlyList<Line> Lines, DateTimeOffset? Hearing, IReadOnlyList<UnservedPaper> Unserved);
 

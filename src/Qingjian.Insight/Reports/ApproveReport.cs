@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Reports;
 
-/// <summary>审批通过: the report is fixed as DOCX, its digest in the evidence log. Nobody approves his own.</summary>
+/// <summary>审批通过: the report is archived as DOCX, with its digest in the evidence log. Nobody approves their own report.</summary>
 internal sealed class ApproveReport(InsightDb db) : EntityAction<Report, Opinion>
 {
     public override Task<Refusal?> Guard(Report entity, UnitOfWork work) =>

@@ -2,10 +2,10 @@ using Qingjian.Insight.Counting;
 
 namespace Qingjian.Insight.Reports;
 
-/// <summary>Counts a period and writes the first words of its report.</summary>
+/// <summary>Counts a period and drafts the text of its report.</summary>
 internal sealed class DraftReport(InsightDb db, ISupervisionFigures figures, IDivisions divisions, AreaOffices offices)
 {
-    /// <summary>The draft of the period that begins on a day; not yet written.</summary>
+    /// <summary>Creates the draft for the period that contains a day, without saving it.</summary>
     public async Task<Report> Of(ReportKind kind, string division, DateOnly day, CancellationToken ct)
     {
         var (from, to) = ReportPeriod.Of(kind, day);
@@ -31,7 +31,7 @@ internal sealed class DraftReport(InsightDb db, ISupervisionFigures figures, IDi
         };
     }
 
-    /// <summary>Figures of a period, and the words that say them.</summary>
+    /// <summary>The figures of a period, and the text generated from them.</summary>
     public async Task<(SupervisionFigures Figures, List<ReportSection> Sections)> Count(
         ReportKind kind,
         string division,
@@ -46,7 +46,7 @@ internal sealed class DraftReport(InsightDb db, ISupervisionFigures figures, IDi
     }
 }
 
-/// <summary>Which reports are drafted by themselves (configuration section <c>Reports</c>).</summary>
+/// <summary>Which reports are drafted automatically (configuration section <c>Reports</c>).</summary>
 public sealed class ReportOptions
 {
     /// <summary>Division codes for which the period that has just ended is drafted; none by default.</summary>

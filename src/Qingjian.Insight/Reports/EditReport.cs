@@ -15,7 +15,7 @@ internal sealed class EditReport : EntityAction<Report, EditReport.Request>
         return Task.FromResult<Refusal?>(null);
     }
 
-    /// <summary>Pure: what is wrong with the sections.</summary>
+    /// <summary>Validates the sections, without side effects.</summary>
     internal static Refusal? Fault(IReadOnlyList<ReportSection> sections)
     {
         if (sections.Count is 0 or > 10)

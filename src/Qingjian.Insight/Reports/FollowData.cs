@@ -1,10 +1,10 @@
 namespace Qingjian.Insight.Reports;
 
-/// <summary>Data come late: a draft that no person has touched follows them.</summary>
+/// <summary>Updates a draft that no person has touched when data arrive late.</summary>
 internal sealed class FollowData : EntityAction<Report, FollowData.Counted>
 {
-    /// <param name="Figures">As they are now.</param>
-    /// <param name="Sections">The words that say them.</param>
+    /// <param name="Figures">The current figures.</param>
+    /// <param name="Sections">The text generated from them.</param>
     internal sealed record Counted(SupervisionFigures Figures, List<ReportSection> Sections);
 
     public override Task<Refusal?> Execute(Report entity, Counted request, UnitOfWork work)

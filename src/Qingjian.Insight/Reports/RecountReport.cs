@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Reports;
 
-/// <summary>重新统计: the figures as they are now, and all words anew from them.</summary>
+/// <summary>重新统计: recounts the figures and regenerates all text from them.</summary>
 internal sealed class RecountReport(DraftReport draft) : EntityAction<Report, EmptyRequest>
 {
     public override async Task<Refusal?> Execute(Report entity, EmptyRequest request, UnitOfWork work)

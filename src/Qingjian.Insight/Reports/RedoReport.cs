@@ -5,7 +5,7 @@ internal sealed class RedoReport(InsightDb db, DraftReport draft) : EntityAction
 {
     public override async Task<Refusal?> Execute(Report entity, EmptyRequest request, UnitOfWork work)
     {
-        // The file that was approved stays under the digest that the history and the evidence log name.
+        // The approved file is retained under the digest that the history and the evidence log refer to.
         var approved = await db.ReportFiles.SingleAsync(file => file.ReportId == entity.Id, work.Cancellation);
         db.Remove(approved);
         db.ReportFiles.Add(new() { ReportId = $"{entity.Id}/{entity.DocxSha256}", Docx = approved.Docx });

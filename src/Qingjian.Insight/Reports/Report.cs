@@ -15,7 +15,7 @@ internal enum ReportKind
     Monthly,
 }
 
-/// <summary>A heading and its paragraphs, as a person may edit them. What the figures say stands in tables and charts, which nobody edits.</summary>
+/// <summary>A heading and its paragraphs, which a person may edit. The figures appear in tables and charts, which nobody edits.</summary>
 internal sealed record ReportSection(string Heading, string Text);
 
 /// <summary>日预警, 周研判 or 月通报 of one area.</summary>
@@ -32,7 +32,7 @@ internal sealed class Report : IStateful<ReportState>
     public DateOnly ToDay { get; init; }
     public ReportState State { get; set; }
 
-    /// <summary>The figures as they were when the report was made: what is printed does not change under the reader.</summary>
+    /// <summary>The figures as they were when the report was made, so that its content does not change afterwards.</summary>
     public required SupervisionFigures Figures { get; set; }
     public required List<ReportSection> Sections { get; set; }
     public required string MadeBy { get; init; }
@@ -44,7 +44,7 @@ internal sealed class Report : IStateful<ReportState>
     /// <summary>Who submitted it last; null while it never was.</summary>
     public string? SubmittedBy { get; set; }
 
-    /// <summary>Since when it stands where it stands.</summary>
+    /// <summary>When the report entered its current state.</summary>
     public DateTimeOffset StandsSince { get; set; }
     public string? ApprovedByName { get; set; }
     public DateTimeOffset? ApprovedAt { get; set; }
@@ -65,7 +65,7 @@ internal sealed class Report : IStateful<ReportState>
     /// <summary>Its title, which says so if it covers only a part of its period.</summary>
     public string ShownTitle() => IsPartial() ? $"{Title}（截至{BeijingTime.InChinese(BeijingTime.DayOf(MadeAt))}，数据不全）" : Title;
 
-    /// <summary>Why it cannot go on to its readers; null when its figures cover the whole period.</summary>
+    /// <summary>Refuses to pass on a partial report; null if its figures cover the whole period.</summary>
     public Refusal? Incomplete() =>
         IsPartial()
             ? Refusal.Of(
@@ -80,7 +80,7 @@ internal sealed class Report : IStateful<ReportState>
             )
             : null;
 
-    /// <summary>Who answers for its words, and so does not approve them.</summary>
+    /// <summary>The people responsible for its text, who therefore may not approve it.</summary>
     public IReadOnlyList<string> Writers => SubmittedBy is { } by && by != MadeBy ? [MadeBy, by] : [MadeBy];
 
     InboxSummary IStateful.DescribeForInbox() => new("report", "报告", $"{Number} {Title}", MadeByName, State.InChinese(), $"/reports/{Id}", [.. InboxEntries()]);
@@ -129,7 +129,7 @@ internal sealed class ReportFile
 /// <summary>The days of a report.</summary>
 internal static class ReportPeriod
 {
-    /// <summary>First and last day of the period that a day lies in.</summary>
+    /// <summary>First and last day of the period that contains a day.</summary>
     public static (DateOnly From, DateOnly To) Of(ReportKind kind, DateOnly day) =>
         kind is ReportKind.Daily ? (day, day) : (kind is ReportKind.Weekly ? Rhythm.Week : Rhythm.Month).Around(day);
 

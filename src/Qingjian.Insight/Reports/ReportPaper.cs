@@ -15,7 +15,7 @@ internal static class ReportPaper
 
     /// <summary>The DOCX.</summary>
     /// <param name="report">The report.</param>
-    /// <param name="at">Instant in the file's properties; its Beijing day stands below the text.</param>
+    /// <param name="at">The time in the file's properties; its Beijing date is printed below the text.</param>
     /// <param name="draft">Marked as a draft in its head.</param>
     public static byte[] Write(Report report, DateTimeOffset at, bool draft) =>
         PaperWriter.Write(

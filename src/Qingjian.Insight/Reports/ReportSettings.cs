@@ -3,7 +3,7 @@ using Qingjian.Platform.Operations.SettingsPage;
 
 namespace Qingjian.Insight.Reports;
 
-/// <summary>自动报告 on the page 系统设置: the areas whose reports are drafted by themselves.</summary>
+/// <summary>自动报告 on the page 系统设置: the areas whose reports are drafted automatically.</summary>
 internal static class ReportSettings
 {
     private const int MaxAreas = 200;

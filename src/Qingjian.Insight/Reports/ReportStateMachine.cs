@@ -20,12 +20,12 @@ internal enum ReportState
     Sent,
 }
 
-/// <summary>The life of a report.</summary>
+/// <summary>The state machine of a report.</summary>
 internal static class ReportStateMachine
 {
     private const string NotDraft = "report-not-draft";
 
-    /// <summary>Its acts.</summary>
+    /// <summary>The actions on a report.</summary>
     public static readonly StateMachine<Report, ReportState> Table = new StateMachine<Report, ReportState>("report", "报告", refusal: "report-act-not-allowed")
         .UserAction<EditReport, EditReport.Request>("edit", "修改文字", Permission.WriteReports, From(Draft), path: "", closed: NotDraft)
         .UserAction<RecountReport, EmptyRequest>("recount", "重新统计", Permission.WriteReports, From(Draft), closed: NotDraft)
@@ -37,7 +37,7 @@ internal static class ReportStateMachine
         .SystemAction<FollowData, FollowData.Counted>("recount", "重新统计", From(Draft));
 }
 
-/// <summary>What is sent with an act on a report.</summary>
+/// <summary>The request of an action on a report.</summary>
 /// <param name="Version">Version the page was shown.</param>
-/// <param name="Reason">Opinion, kept on the time line; may be empty.</param>
+/// <param name="Reason">Opinion, stored in the history; may be empty.</param>
 internal sealed record Opinion(long Version, string Reason = "") : IRequest;

@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Reports;
 
-/// <summary>The first words of a report, from its figures alone. A person edits them before it is approved.</summary>
+/// <summary>Drafts the text of a report from its figures alone. A person edits the text before it is approved.</summary>
 internal static class ReportWords
 {
     public static List<ReportSection> Of(ReportKind kind, string area, DateOnly from, DateOnly to, SupervisionFigures f, SupervisionFigures before)

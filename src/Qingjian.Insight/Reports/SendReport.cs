@@ -2,7 +2,7 @@ using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Insight.Reports;
 
-/// <summary>发送: whoever reads reports of the area finds it in his inbox; who subscribed is told outside the house.</summary>
+/// <summary>发送: whoever reads reports of the area finds the report in his inbox; subscribers also get a message outside the program.</summary>
 internal sealed class SendReport : EntityAction<Report, Opinion>
 {
     public override Task<Refusal?> Guard(Report entity, UnitOfWork work) => Task.FromResult(entity.Incomplete());

@@ -2,12 +2,12 @@ using System.Xml.Linq;
 
 namespace Qingjian.Insight.Sources;
 
-/// <summary>关注: the public record of an enterprise as an Atom feed (RFC 4287), so that anybody can be told of changes without leaving a name.</summary>
+/// <summary>关注: the public record of an enterprise as an Atom feed (RFC 4287), so that anybody can follow changes anonymously.</summary>
 internal static class EventFeed
 {
     private static readonly XNamespace Atom = "http://www.w3.org/2005/Atom";
 
-    /// <summary>What was done about it and when it was over a limit, the latest first.</summary>
+    /// <summary>The enterprise's public events and the days on which it exceeded a limit, the latest first.</summary>
     public static IEnumerable<PublicSources.Event> Lines(PublicSources.PublicSource source) =>
         source
             .Events.Concat(

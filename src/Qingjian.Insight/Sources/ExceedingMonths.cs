@@ -2,7 +2,7 @@ using Qingjian.Insight.Disclosure;
 
 namespace Qingjian.Insight.Sources;
 
-/// <summary>超标企业 of each month and what followed. Of penalties and cards it reads only what is published. Worked out at most once a minute.</summary>
+/// <summary>超标企业 of each month and what followed. Only published penalties and cards are read. Calculated at most once a minute.</summary>
 internal sealed class ExceedingMonths(IServiceScopeFactory scopes, TimeProvider clock, PublicSources known)
 {
     private const int Offered = 12;
@@ -14,7 +14,7 @@ internal sealed class ExceedingMonths(IServiceScopeFactory scopes, TimeProvider 
     internal sealed record Month(string Key, DateOnly Until, DateTimeOffset At, IReadOnlyList<string> Months, IReadOnlyList<Row> Enterprises);
 
     /// <param name="Id">Null where it has no public page.</param>
-    /// <param name="Since">What was published about it from its first such day on, for whatever cause.</param>
+    /// <param name="Since">What was published about the enterprise from its first day of exceedance on, for whatever cause.</param>
     internal sealed record Row(
         string? Id,
         string Name,
@@ -59,7 +59,7 @@ internal sealed class ExceedingMonths(IServiceScopeFactory scopes, TimeProvider 
             .Where(d => d.WithdrawnAt == null && d.EndedAt == null && d.DecidedOn >= first)
             .Where(d => d.CreditCode == null ? names.Contains(d.Party) : codes.Contains(d.CreditCode))
             .ToListAsync(ct);
-        // A decision names the company. Of its plants it follows only on the exceedance of the one that the case was about.
+        // A decision names the company. If the company has several plants, list the decision only under the plant that the case was about.
         var decided = decisions.ConvertAll(d => d.Id);
         var plants = new Dictionary<string, string?>();
         foreach (

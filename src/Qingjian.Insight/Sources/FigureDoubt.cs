@@ -12,12 +12,12 @@ internal enum DoubtState
     Dismissed,
 }
 
-/// <summary>公众质疑: somebody says that a public figure is wrong. Its number, which only he knows, shows him the answer.</summary>
+/// <summary>公众质疑: somebody says that a public figure is wrong. They look up the answer with a code that only they know.</summary>
 internal sealed class FigureDoubt : IStateful<DoubtState>
 {
     public required string Id { get; init; }
 
-    /// <summary>Tells whoever asked where his question stands.</summary>
+    /// <summary>The code with which the asker looks up the state of the question.</summary>
     public required string Code { get; init; }
     public required string Division { get; init; }
     public required string EnterpriseId { get; init; }
@@ -26,7 +26,7 @@ internal sealed class FigureDoubt : IStateful<DoubtState>
     /// <summary>Which figure, as the page names it.</summary>
     public required string Figure { get; init; }
 
-    /// <summary>What the page showed of it: values with their limits. Empty where it showed none.</summary>
+    /// <summary>What the page showed for the figure: values with their limits. Empty if it showed none.</summary>
     public string Shown { get; init; } = "";
 
     /// <summary>What is wrong with it, in the words of whoever asks. Never public.</summary>
@@ -41,7 +41,7 @@ internal sealed class FigureDoubt : IStateful<DoubtState>
     public string Answer { get; set; } = "";
     public DateTimeOffset? AnsweredAt { get; set; }
 
-    /// <summary>Title of the post that answered: the desk, never the person.</summary>
+    /// <summary>Title of the post that answered, never the person's name.</summary>
     public string AnsweredBy { get; set; } = "";
     public DoubtState State { get; set; }
     public long Version { get; set; }

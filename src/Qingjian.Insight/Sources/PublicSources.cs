@@ -2,8 +2,8 @@ using Qingjian.Insight.Disclosure;
 
 namespace Qingjian.Insight.Sources;
 
-/// <summary>查企业: what the public sees of enterprises with automatic monitoring: newest values, thirty days, amounts, published decisions, cards, credit,
-/// and questions that were answered. Worked out at most once a minute, so that the public cannot load the house.</summary>
+/// <summary>查企业: what the public sees of enterprises with automatic monitoring: newest values, thirty days, amounts, published decisions, cards, credit, and
+/// questions that were answered. Computed at most once a minute, so that the public cannot overload the program.</summary>
 internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider clock)
 {
     private readonly MinuteCache<PublicSource?> pages = new(clock);
@@ -11,7 +11,7 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
 
     private sealed record Names(IReadOnlyDictionary<string, Row> ById, IReadOnlyDictionary<string, Coordinates> Places);
 
-    /// <param name="Standing">How it stands by its newest values, Chinese.</param>
+    /// <param name="Standing">Its status according to its newest values, in Chinese.</param>
     internal sealed record Row(string Id, string Name, string Division, string DivisionName, string IndustryName, string Standing);
 
     /// <param name="At">When this was put together.</param>
@@ -27,7 +27,7 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
         Place County
     );
 
-    /// <summary>The county it lies in, which people can follow as a whole.</summary>
+    /// <summary>The enterprise's county, which people can follow as a whole.</summary>
     internal sealed record Place(string Division, string Name);
 
     /// <summary>One line of the public record.</summary>
@@ -55,12 +55,12 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
             .WithSummary("企业公开信息的订阅源");
     }
 
-    /// <param name="near">Longitude and latitude: the nearest within three kilometres.</param>
+    /// <param name="near">Longitude and latitude; lists the enterprises within three kilometres, nearest first.</param>
     private async Task<Ok<Page<Row>>> List(ListQuery query, string? near, CancellationToken ct)
     {
         if (!string.IsNullOrEmpty(near))
             return TypedResults.Ok(Around(await All(ct), near).ToPage(query));
-        // Each word may stand anywhere: 水泥 山阳.
+        // Each word may match any field, as in 水泥 山阳.
         var words = (query.Text ?? "").Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(UserInput.NameKey).ToList();
         var area = string.IsNullOrEmpty(query.Division) ? "" : DivisionScope.Prefix(query.Division);
         return TypedResults.Ok(
@@ -94,7 +94,7 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
             ? TypedResults.Content(EventFeed.Write(page, $"{http.Request.Scheme}://{http.Request.Host}"), "application/atom+xml; charset=utf-8")
             : Refusal.NotFound;
 
-    /// <summary>One public enterprise, or null. Any other id costs nothing.</summary>
+    /// <summary>The page of one public enterprise, or null. An unknown id causes no database query.</summary>
     public async Task<PublicSource?> Find(string id, CancellationToken ct) =>
         (await All(ct)).ById.TryGetValue(id, out var row) ? await pages.Of(id, () => Look(row, ct), ct) : null;
 
@@ -119,7 +119,7 @@ internal sealed class PublicSources(IServiceScopeFactory scopes, TimeProvider cl
         );
     }
 
-    /// <summary>One public enterprise, or all of a county; none for others.</summary>
+    /// <summary>The public enterprise with the id, or all those of a county; empty if there is no match.</summary>
     public async Task<IReadOnlyList<Row>> In(string? id, string? division, CancellationToken ct)
     {
         var all = (await All(ct)).ById;

@@ -1,12 +1,12 @@
 namespace Qingjian.Insight.Sources;
 
-/// <summary>这个数据有误: anybody may say so, without a name, and learns the answer by the number he gets.</summary>
+/// <summary>这个数据有误: anybody may dispute a figure anonymously, and look up the answer with the code that they receive.</summary>
 internal static class RaiseDoubt
 {
     /// <summary>Set by this system: working days for the answer.</summary>
     private const int AnswerDays = 5;
 
-    /// <summary>Open questions on one enterprise; more would only repeat them and bury the desk.</summary>
+    /// <summary>Maximum number of open questions on one enterprise; more would only repeat them and overload the staff who answer.</summary>
     private const int MaxOpen = 20;
 
     /// <param name="EnterpriseId">Whose figure.</param>
@@ -18,12 +18,12 @@ internal static class RaiseDoubt
         [FormField("哪里有误", MaxLength = 500, Hint = "不需要填写姓名和电话")] string Text
     );
 
-    /// <param name="Code">Shows the answer later.</param>
+    /// <param name="Code">The code for looking up the answer later.</param>
     /// <param name="DueAt">When it is due.</param>
     internal sealed record Raised(string Code, DateTimeOffset DueAt);
 
-    /// <param name="Text">The question, shown to who knows its number.</param>
-    /// <param name="AnsweredBy">The desk.</param>
+    /// <param name="Text">The question, shown to whoever knows its code.</param>
+    /// <param name="AnsweredBy">Title of the post that answered.</param>
     internal sealed record Seen(
         string EnterpriseName,
         string Figure,

@@ -36,7 +36,7 @@ internal static class PromoteCase
             Decided = publication.Decided,
             BegunAt = db.Now,
         };
-        // Who worded a passage anew for the publication may have taken a trade secret out of it.
+        // Prefer the reworded facts: whoever reworded them for the publication may have removed a trade secret.
         var facts = publication.Fields.Find(field => field.Key == "facts")?.Typed() ?? text.Facts;
         var handling = $"{(text.Basis.Length > 0 ? $"该行为{text.Basis}，" : "")}{text.Agency}决定：{text.Result}。";
         typical.Word(EditTypical.Fields(text.Title, facts, handling, ""), text, db.Caller.PersonId);

@@ -3,7 +3,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Typical;
 
-/// <summary>提交审定: a person has compared both sides. What he submits is what is published, word for word.</summary>
+/// <summary>提交审定: a person has compared the original with the masked text. The submitted text is published word for word.</summary>
 internal sealed class SubmitTypical(TypicalSource source) : TypicalAction<SubmitTypical.Request>(source)
 {
     internal sealed record Request(long Version, [FormField("已逐项核对脱敏前后的文本", Hint = "简称、商标等仍能认出当事人的文字，请先改写。")] bool Compared)

@@ -3,10 +3,10 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Insight.Typical;
 
-/// <summary>The decision that a typical case is told of.</summary>
+/// <summary>Loads the decision on which a typical case is based.</summary>
 internal sealed class TypicalSource(InsightDb db, IDecisions decisions)
 {
-    /// <summary>Its text, or why it may not be retold: it has to stand, and to have been cleared for the public.</summary>
+    /// <summary>The decision's text, or why it may not be used: it must be in force, and must have been cleared for publication.</summary>
     public async Task<Outcome<DecisionText>> Of(string publicationId, CancellationToken ct)
     {
         if (await db.Publications.AsNoTracking().SingleOrDefaultAsync(p => p.Id == publicationId, ct) is not { } publication)
@@ -21,7 +21,7 @@ internal sealed class TypicalSource(InsightDb db, IDecisions decisions)
     }
 }
 
-/// <summary>An act that works on the words of a typical case, and so needs its decision.</summary>
+/// <summary>An action that works on the text of a typical case, and so needs its decision.</summary>
 internal abstract class TypicalAction<TRequest>(TypicalSource source) : EntityAction<TypicalCase, TRequest>
 {
     public override async Task<Refusal?> Guard(TypicalCase entity, UnitOfWork work) =>

@@ -46,7 +46,7 @@ internal sealed class TypicalCase : IStateful<TypicalCaseState>
     public TypicalCaseState State { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Takes the words, masks them by what is known and decided now, and remembers who did.</summary>
+    /// <summary>Sets the text, masks it using the current case data and masking choices, and records the editor.</summary>
     public void Word(IEnumerable<PublicField> fields, DecisionText text, string editor)
     {
         string?[] persons = [.. text.OtherPersons, text.IsOrganisation ? text.LegalRepresentative : text.PartyName];

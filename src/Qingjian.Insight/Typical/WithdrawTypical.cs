@@ -2,7 +2,7 @@ using Qingjian.Insight.Disclosure;
 
 namespace Qingjian.Insight.Typical;
 
-/// <summary>撤下. The reason stays inside the house: it could tell whose case this was.</summary>
+/// <summary>撤下. The reason is not made public: it could reveal whose case this was.</summary>
 internal sealed class WithdrawTypical(InsightDb db) : EntityAction<TypicalCase, ReasonRequest>
 {
     public override async Task<Refusal?> Execute(TypicalCase entity, ReasonRequest request, UnitOfWork work)
@@ -14,7 +14,7 @@ internal sealed class WithdrawTypical(InsightDb db) : EntityAction<TypicalCase, 
     }
 }
 
-/// <summary>Takes a typical case down at once when its decision falls or is held back.</summary>
+/// <summary>Takes a typical case down at once when its decision is undone or withheld.</summary>
 [StoredName("Qingjian.Insight.Typical.WatchTypical", Title = "决定被撤销时撤下典型案例")]
 internal sealed class WatchTypical(InsightDb db, Workflow<TypicalCase> workflow) : IHandle<PublicationMoved>
 {

@@ -31,10 +31,11 @@ internal sealed class YearlyLaw(IOptions<StorageOptions> storage)
     public DateOnly DueOn(int year) => new(year + 1, Of(year).DueMonth, Of(year).DueDay);
 }
 
-/// <summary>Counts the figures of a report from the datasets, the same for whoever asks, and drafts its words. Sealed cases are in none of them.</summary>
+/// <summary>Counts the figures of a report from the datasets, with the same result for every caller, and drafts its text. Sealed cases are never
+/// included.</summary>
 internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, InsightDb db)
 {
-    /// <summary>The tables as the rows stand now, with what was typed.</summary>
+    /// <summary>The tables counted from the current rows, with the manually entered figures.</summary>
     public async Task<Outcome<List<YearTable>>> Tables(YearlyReport report, CancellationToken ct)
     {
         await using var reader = scopes.AsReaderOf(report.Division);
@@ -57,7 +58,7 @@ internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, Insi
                         return why;
                     var (cell, partial) = (counted.Total[0], report.KnownFrom is { } opened && !IsImported(rows, column, opened));
                     figure = figure with { Counted = cell.Value, Path = cell.Path, Definition = counted.Measures[0].Definition, Partial = partial };
-                    // What was typed for the time before the installation has been imported since, and would count twice.
+                    // Drop a figure entered for the time before the system was installed once that time has been imported, or it would count twice.
                     if (!partial && former.GetValueOrDefault(column.Key) is { Partial: true })
                         figure = figure with { Typed = null };
                 }
@@ -68,7 +69,8 @@ internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, Insi
         return tables;
     }
 
-    // A bureau's table of decisions need not hold those that were made on the spot.
+    // Whether the time before installation has been imported. A bureau's imported table of decisions may lack on-the-spot penalties, so those are checked
+    // separately.
     private static bool IsImported(Selection rows, YearlyLaw.Column column, DateOnly opened) =>
         rows.DaysOf([]) is var (from, to)
         && rows.Known?.Covers(from, to < opened ? to : opened.AddDays(-1)) != false
@@ -91,7 +93,7 @@ internal sealed class CountYear(IServiceScopeFactory scopes, YearlyLaw law, Insi
     private static CountQuestion Asked(YearlyReport report, string? measures) =>
         new(measures, Division: report.Division, From: new(report.Year, 1, 1), To: new(report.Year, 12, 31));
 
-    // Remedies and complaints have no table in which they could be completed, so they are named only for a whole year.
+    // Remedies and complaints have no table in which they could be completed by hand, so they are mentioned only if the whole year is on record.
     private async Task<string> Words(YearlyReport report, CancellationToken ct)
     {
         await using var reader = scopes.AsReaderOf(report.Division);

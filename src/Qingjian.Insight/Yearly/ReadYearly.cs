@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Insight.Yearly;
 
-/// <summary>Yearly reports as the bureau reads them, with the rows behind each figure, and as the public does, without.</summary>
+/// <summary>Reads yearly reports: for the bureau with the rows behind each figure, and for the public without them.</summary>
 internal static class ReadYearly
 {
     internal sealed record Row(

@@ -2,8 +2,8 @@ using Qingjian.Insight.Counting;
 
 namespace Qingjian.Insight.Yearly;
 
-/// <summary>Gives a report the name of its own area's office. Its approved file bears the other name, so it is a draft again and has to be approved
-/// anew.</summary>
+/// <summary>Renames a report to the office of its own area. The approved file contains the old name, so the report becomes a draft and has to be approved
+/// again.</summary>
 internal sealed class RenameYearly(InsightDb db) : EntityAction<YearlyReport, string>
 {
     public override async Task<Refusal?> Execute(YearlyReport entity, string ask, UnitOfWork work)
@@ -16,7 +16,7 @@ internal sealed class RenameYearly(InsightDb db) : EntityAction<YearlyReport, st
     }
 }
 
-/// <summary>Finds the stored reports of a county that bear the name of the bureau above it.</summary>
+/// <summary>Finds the stored reports of a county that carry the name of the bureau above it.</summary>
 [Job("核对年报的编制机关")]
 internal sealed class RenameCountyReports(InsightDb db, IAgencies agencies, AreaOffices offices, Workflow<YearlyReport> workflow) : IRecurringJob
 {

@@ -2,7 +2,7 @@ using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Insight.Yearly;
 
-/// <summary>A yearly report as DOCX: its tables, then its words.</summary>
+/// <summary>A yearly report as DOCX: its tables, then its text.</summary>
 internal static class YearlyPaper
 {
     private const int MaxColumns = 8;
@@ -18,7 +18,7 @@ internal static class YearlyPaper
         );
     }
 
-    /// <summary>That of a published report is the one that was approved.</summary>
+    /// <summary>Returns the report's DOCX. For a published report this is the file that was approved.</summary>
     public static async Task<FileContentHttpResult> File(YearlyReport report, InsightDb db, CancellationToken ct) =>
         TypedResults.File(
             await db.ReportFiles.Where(file => file.ReportId == report.Id).Select(file => file.Docx).SingleOrDefaultAsync(ct) ?? Write(report),
@@ -26,7 +26,7 @@ internal static class YearlyPaper
             $"{report.Title()}.docx"
         );
 
-    /// <summary>What holds for this report alone.</summary>
+    /// <summary>The remarks that apply to this report alone.</summary>
     public static string Remarks(YearlyReport report) =>
         $"统计期间为{report.Year}年全年。被撤销或者确认无效的处罚决定{(report.WithRevoked ? "也计入" : "不计入")}。"
         + (report.TypedNote is { } note ? $"部分数字另有增减：{note.TrimEnd('。')}。" : "")

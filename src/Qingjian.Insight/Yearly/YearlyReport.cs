@@ -13,27 +13,27 @@ internal enum YearlyState
 }
 
 /// <summary>One number of a table.</summary>
-/// <param name="Money">It is an amount, kept in yuan.</param>
+/// <param name="Money">The figure is an amount, stored in yuan.</param>
 /// <param name="Parts">Keys of the figures whose total it is; empty for any other.</param>
-/// <param name="Counted">What the program found; null for what it does not know.</param>
+/// <param name="Counted">What the program counted; null for a figure that it cannot count.</param>
 /// <param name="Path">Page of the rows that it found.</param>
 internal sealed record YearFigure(string Key, string Title, bool Money, IReadOnlyList<string> Parts, decimal? Counted, string? Path, string? Definition)
 {
-    /// <summary>What a person has typed: all of a figure that the program does not know, and of any other what is to be added or taken off.</summary>
+    /// <summary>The manually entered value: the whole figure if the program cannot count it, otherwise an amount to add or subtract.</summary>
     public decimal? Typed { get; init; }
 
-    /// <summary>The program did not run all year and nothing of this kind was imported, so somebody has to say what there was before.</summary>
+    /// <summary>The program did not run all year and nothing of this kind was imported, so somebody has to enter the figure for the earlier time.</summary>
     public bool Partial { get; init; }
 
     public bool IsBlank() => Parts.Count == 0 && Typed is null && (Counted is null || Partial);
 
-    /// <summary>Null while nobody has said.</summary>
+    /// <summary>The counted value plus the entered one; null while a required entry is missing.</summary>
     public decimal? Value() => IsBlank() ? null : (Counted ?? 0) + (Typed ?? 0);
 }
 
 internal sealed record YearTable(string Title, string Note, IReadOnlyList<YearFigure> Figures)
 {
-    /// <summary>A total is that of its parts, and unknown while one of them is.</summary>
+    /// <summary>A total is the sum of its parts, and is unknown while any part is.</summary>
     public decimal? ValueOf(YearFigure figure)
     {
         var parts = Figures.Where(each => figure.Parts.Contains(each.Key)).Select(each => each.Value()).ToList();
@@ -66,7 +66,7 @@ internal sealed class YearlyReport : IStateful<YearlyState>
     [FormField("增减的理由", MaxLength = 500)]
     public string? TypedNote { get; set; }
 
-    /// <summary>The words that follow from the figures. Nobody edits them, so they cannot say anything else.</summary>
+    /// <summary>The text generated from the figures. Nobody edits it, so it cannot contradict them.</summary>
     public string Drafted { get; set; } = "";
 
     [FormField("补充的文字", MaxLength = FormFieldAttribute.Paragraphs)]
@@ -78,7 +78,7 @@ internal sealed class YearlyReport : IStateful<YearlyState>
     public string? SubmittedBy { get; set; }
     public DateOnly? PublishedOn { get; set; }
 
-    /// <summary>The day on which one that was taken down for a correction had first been published.</summary>
+    /// <summary>For a report that was taken down for correction, the day on which it was first published.</summary>
     public DateOnly? FirstPublishedOn { get; set; }
 
     /// <summary>To whom it was reported, and when.</summary>
@@ -104,7 +104,7 @@ internal sealed class YearlyReport : IStateful<YearlyState>
 
     public InboxSummary DescribeForInbox() => new(Type, Word, $"{Year}年度行政执法统计年报", Agency, State.InChinese(), $"/yearly-reports/{Id}", [.. InboxEntries()]);
 
-    // It waits from the end of its year, and no longer once the next one is due.
+    // The report is in the inbox from the end of its year until the next report is due.
     private IEnumerable<InboxEntry> InboxEntries()
     {
         var from = BeijingTime.StartOf(new DateOnly(DueOn.Year, 1, 1));

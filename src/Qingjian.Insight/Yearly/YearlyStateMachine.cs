@@ -53,8 +53,7 @@ internal static class MakeYearly
     }
 }
 
-/// <summary>填写数字: what the program does not know, and what is to be added to a counted figure or taken off it. It takes the place of all that
-/// was typed before.</summary>
+/// <summary>填写数字: enters the figures that the program cannot count, and adjustments to counted figures. Replaces all earlier entries.</summary>
 internal sealed class FillYearly(CountYear count) : EntityAction<YearlyReport, FillYearly.Request>
 {
     private const decimal Max = 100_000_000_000;
@@ -88,7 +87,7 @@ internal sealed class FillYearly(CountYear count) : EntityAction<YearlyReport, F
     }
 }
 
-/// <summary>补充文字: what the bureau says after the sentences that follow from the figures.</summary>
+/// <summary>补充文字: the bureau's own text, which follows the sentences generated from the figures.</summary>
 internal sealed class EditYearly : EntityAction<YearlyReport, EditYearly.Request>
 {
     internal sealed record Request(
@@ -119,7 +118,7 @@ internal sealed class RecountYearly(CountYear count) : EntityAction<YearlyReport
     }
 }
 
-/// <summary>提交批准: the year is over, every figure is known and is today's, and the two procedures add up.</summary>
+/// <summary>提交批准: requires that the year is over, every figure is known and up to date, and the two procedures add up to the total.</summary>
 internal sealed class SubmitYearly(CountYear count) : EntityAction<YearlyReport, EmptyRequest>
 {
     private static readonly Rule<(YearlyReport Report, DateOnly Today)>[] Rules =
@@ -150,7 +149,7 @@ internal sealed class SubmitYearly(CountYear count) : EntityAction<YearlyReport,
     }
 }
 
-/// <summary>批准并公开. Its Word file is kept as it is now, and its digest enters the evidence log.</summary>
+/// <summary>批准并公开. The report's Word file is archived, and its digest enters the evidence log.</summary>
 internal sealed class PublishYearly(InsightDb db) : EntityAction<YearlyReport, EmptyRequest>
 {
     private static readonly Rule<(YearlyReport Report, Caller Caller)>[] Rules =
@@ -173,7 +172,7 @@ internal sealed class PublishYearly(InsightDb db) : EntityAction<YearlyReport, E
     }
 }
 
-/// <summary>登记报送; entered again, it corrects what stood there.</summary>
+/// <summary>登记报送. Entering it again corrects the earlier entry.</summary>
 internal sealed class SendYearly : EntityAction<YearlyReport, SendYearly.Request>
 {
     internal sealed record Request(
@@ -190,7 +189,7 @@ internal sealed class SendYearly : EntityAction<YearlyReport, SendYearly.Request
     }
 }
 
-/// <summary>撤下更正: it leaves the public site, and the corrected one has to be reported again.</summary>
+/// <summary>撤下更正: the report leaves the public site, and has to be reported again once corrected.</summary>
 internal sealed class WithdrawYearly(InsightDb db) : EntityAction<YearlyReport, ReasonRequest>
 {
     public override async Task<Refusal?> Execute(YearlyReport entity, ReasonRequest request, UnitOfWork work)

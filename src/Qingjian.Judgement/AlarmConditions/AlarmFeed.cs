@@ -1,25 +1,25 @@
 namespace Qingjian.Judgement.AlarmConditions;
 
-/// <summary>A value and the stretch it speaks for, Beijing clock. Hour and minute values speak for their period, a momentary one until the next, for a
-/// while.</summary>
+/// <summary>A value and the time span that it covers, in Beijing time. Hour and minute values cover their period; a momentary value lasts until the next one,
+/// for a limited time.</summary>
 /// <param name="From">Beginning.</param>
 /// <param name="Until">End, exclusive.</param>
-/// <param name="Valid">Its flag lets it count.</param>
+/// <param name="Valid">Whether its flag allows the value to be used.</param>
 public sealed record AlarmReading(DateTime From, DateTime Until, bool Valid)
 {
     /// <summary>Mean, or momentary value.</summary>
     public decimal? Measured { get; init; }
 
-    /// <summary>Converted.</summary>
+    /// <summary>The converted value.</summary>
     public decimal? Converted { get; init; }
 
-    /// <summary>Least of the period.</summary>
+    /// <summary>The minimum of the period.</summary>
     public decimal? Min { get; init; }
 
-    /// <summary>Greatest of the period.</summary>
+    /// <summary>The maximum of the period.</summary>
     public decimal? Max { get; init; }
 
-    /// <summary>Cou of the period.</summary>
+    /// <summary>The cumulative value (Cou) of the period.</summary>
     public decimal? Total { get; init; }
 
     /// <summary>The field a comparison asks for; null when it does not count or was not sent.</summary>
@@ -42,14 +42,14 @@ public sealed record AlarmReading(DateTime From, DateTime Until, bool Valid)
 /// <param name="Name">Standard, category and clause, or permit.</param>
 public sealed record AlarmLimit(decimal Bound, string Name);
 
-/// <summary>What is known of one outlet while its conditions are followed.</summary>
+/// <summary>The data of one outlet against which its alarm conditions are evaluated.</summary>
 public sealed class AlarmFeed
 {
     /// <summary>Values by factor and period, in order of time.</summary>
     public required IReadOnlyDictionary<(string Factor, AlarmPeriod Period), IReadOnlyList<AlarmReading>> Values { get; init; }
 
-    /// <summary>Moments up to which something had come, in order: ends of periods, times of momentary values. Under the factor "" those of any
-    /// factor.</summary>
+    /// <summary>The times up to which data had arrived, in order: ends of periods and times of momentary values. The factor "" lists those of all
+    /// factors.</summary>
     public required IReadOnlyDictionary<(string Factor, AlarmPeriod Period), IReadOnlyList<DateTime>> Came { get; init; }
 
     /// <summary>The limit of a factor for a measure and day; null without one.</summary>
@@ -64,7 +64,7 @@ public sealed class AlarmFeed
     /// <summary>When a silence that began at a moment has lasted so many minutes. Time in which the platform could not receive does not count.</summary>
     public Func<DateTime, int, DateTime> SilentAt { get; init; } = (since, minutes) => since.AddMinutes(minutes);
 
-    /// <summary>The value that speaks for a moment; null when none does.</summary>
+    /// <summary>The reading that covers a moment; null if there is none.</summary>
     public AlarmReading? At(string factor, AlarmPeriod period, DateTime at)
     {
         if (!Values.TryGetValue((factor, period), out var list))
@@ -73,7 +73,7 @@ public sealed class AlarmFeed
         return last >= 0 && list[last].Until > at ? list[last] : null;
     }
 
-    /// <summary>When something last came at or before a moment; null for never.</summary>
+    /// <summary>When data last arrived at or before a moment; null if never.</summary>
     public DateTime? LastCame(string factor, AlarmPeriod period, DateTime at)
     {
         if (!Came.TryGetValue((factor, period), out var list))
@@ -82,7 +82,7 @@ public sealed class AlarmFeed
         return last >= 0 ? list[last] : null;
     }
 
-    // The last of a sorted list at or before a moment, or -1.
+    // The index of the last item of a sorted list at or before a moment, or -1.
     private static int Before(int count, Func<int, DateTime> time, DateTime at)
     {
         var (low, high) = (0, count);
@@ -97,7 +97,7 @@ public sealed class AlarmFeed
         return low - 1;
     }
 
-    /// <summary>Moments between two others at which a leaf of a condition may turn.</summary>
+    /// <summary>The moments in a time range at which the result of a condition's leaf may change.</summary>
     internal IEnumerable<DateTime> TurnsOf(AlarmTerm leaf, DateTime from, DateTime until)
     {
         if (leaf.Kind == AlarmTermKind.NoData)
@@ -121,7 +121,7 @@ public sealed class AlarmFeed
             yield return day;
     }
 
-    /// <summary>Up to which moment what a condition looks at is known: a value that has not come yet is waited for, for a while.</summary>
+    /// <summary>The moment up to which a condition's data are known. A value that has not arrived yet is awaited for a limited time.</summary>
     /// <param name="rule">The condition.</param>
     /// <param name="now">Beijing clock.</param>
     public DateTime KnownUntil(AlarmRule rule, DateTime now)

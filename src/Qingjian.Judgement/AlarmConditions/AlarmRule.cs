@@ -2,17 +2,17 @@ using Qingjian.Judgement.Deadlines;
 
 namespace Qingjian.Judgement.AlarmConditions;
 
-/// <summary>A step of an alarm condition.</summary>
+/// <summary>A level of an alarm condition.</summary>
 /// <param name="Name">提示, 预警, 报警.</param>
 /// <param name="Colour">blue, yellow, orange, red.</param>
 /// <param name="When">What must hold.</param>
-/// <param name="HoldMinutes">So long without a break before it is raised; 0 at once.</param>
-/// <param name="ClearMinutes">So long it must not hold any more, by the clearing numbers, before it is left; 0 at once.</param>
+/// <param name="HoldMinutes">How long the condition must hold without a break before the level is raised; 0 for at once.</param>
+/// <param name="ClearMinutes">How long the condition must be false, by its clearing thresholds, before the level is left; 0 for at once.</param>
 public sealed record AlarmLevel(string Name, string Colour, AlarmTerm When, int HoldMinutes, int ClearMinutes);
 
-/// <summary>Raising again what stays raised.</summary>
-/// <param name="EveryMinutes">After so many minutes.</param>
-/// <param name="Most">At most so often for one raising.</param>
+/// <summary>Repeats an alarm that stays raised.</summary>
+/// <param name="EveryMinutes">The interval in minutes.</param>
+/// <param name="Most">The maximum number of repeats for one raising.</param>
 public sealed record AlarmRepeat(int EveryMinutes, int Most);
 
 /// <summary>Which days of the working calendar count.</summary>
@@ -28,14 +28,14 @@ public enum AlarmDays
     RestDays = 3,
 }
 
-/// <summary>When a condition is watched, by the Beijing clock. Outside nothing is raised; what is raised may clear.</summary>
+/// <summary>When a condition is watched, in Beijing time. Outside these hours nothing is raised, but a raised alarm may clear.</summary>
 /// <param name="Weekdays">1 Monday to 7 Sunday; empty for all.</param>
 /// <param name="From">Beginning.</param>
 /// <param name="To">End, exclusive; at or before <paramref name="From"/> it is that of the next day.</param>
 /// <param name="Days">Which days of the working calendar.</param>
 public sealed record AlarmSchedule(IReadOnlyList<int> Weekdays, TimeOnly From, TimeOnly To, AlarmDays Days)
 {
-    /// <summary>Whether a moment (Beijing clock) lies in it.</summary>
+    /// <summary>Whether a moment (Beijing time) is within the schedule.</summary>
     public bool Watches(DateTime at, WorkCalendar calendar)
     {
         var (day, time) = (DateOnly.FromDateTime(at), TimeOnly.FromDateTime(at));
@@ -44,10 +44,10 @@ public sealed record AlarmSchedule(IReadOnlyList<int> Weekdays, TimeOnly From, T
         return (time >= From && Holds(day, calendar)) || (time < To && Holds(day.AddDays(-1), calendar));
     }
 
-    /// <summary>Moments of a day at which it may begin or end.</summary>
+    /// <summary>The moments of a day at which the schedule may begin or end.</summary>
     public IEnumerable<DateTime> TurnsOf(DateOnly day) => [day.ToDateTime(TimeOnly.MinValue), day.ToDateTime(From), day.ToDateTime(To)];
 
-    // A year without a calendar has its plain weekends.
+    // In a year without a calendar, Saturdays and Sundays are the rest days.
     private bool Holds(DateOnly day, WorkCalendar calendar)
     {
         var number = day.DayOfWeek == DayOfWeek.Sunday ? 7 : (int)day.DayOfWeek;
@@ -59,7 +59,7 @@ public sealed record AlarmSchedule(IReadOnlyList<int> Weekdays, TimeOnly From, T
 
 /// <summary>报警条件: levels that are climbed and left one step at a time, with their durations, repeats and hours. An alarm is no verdict.</summary>
 /// <param name="Levels">From the lowest to the highest, one to three.</param>
-/// <param name="Repeat">Raising again; null for once.</param>
+/// <param name="Repeat">How the alarm repeats; null to raise it only once.</param>
 /// <param name="Schedule">When it is watched; null for always.</param>
 public sealed record AlarmRule(IReadOnlyList<AlarmLevel> Levels, AlarmRepeat? Repeat, AlarmSchedule? Schedule)
 {

@@ -1,6 +1,6 @@
 namespace Qingjian.Judgement.AlarmConditions;
 
-/// <summary>What is wrong with an alarm condition as somebody wrote it.</summary>
+/// <summary>Validates an alarm condition that a user wrote.</summary>
 public static class AlarmRuleFaults
 {
     private const int MaxLevels = 3,
@@ -9,7 +9,7 @@ public static class AlarmRuleFaults
         LongestDays = 7,
         LongestMinutes = LongestDays * 24 * 60;
 
-    /// <summary>The first fault, or null. Whether a factor exists is the caller's to ask.</summary>
+    /// <summary>Returns the first fault, or null. The caller has to check that the factors exist.</summary>
     public static Refusal? Of(AlarmRule rule)
     {
         ArgumentNullException.ThrowIfNull(rule);

@@ -1,14 +1,14 @@
 namespace Qingjian.Judgement.AlarmConditions;
 
-/// <summary>Where a condition stands for one outlet. Kept between looks; the next look goes on from it as if there had been no pause.</summary>
-/// <param name="At">Looked at up to here, Beijing clock.</param>
+/// <summary>The state of a condition for one outlet. It is stored between runs, and the next run continues from it as if there had been no pause.</summary>
+/// <param name="At">Evaluated up to this moment, in Beijing time.</param>
 /// <param name="Level">Level that is raised: 0 none, then counting from the lowest.</param>
 public sealed record AlarmState(DateTime At, int Level)
 {
-    /// <summary>Since when each level would be raised by its condition; null while it does not hold.</summary>
+    /// <summary>For each level, since when its condition has held; null while it does not hold.</summary>
     public IReadOnlyList<DateTime?> HoldsSince { get; init; } = [];
 
-    /// <summary>Since when each level does not hold any more by its clearing numbers; null while it does or is not known.</summary>
+    /// <summary>For each level, since when its condition has been false by the clearing thresholds; null while it holds or is unknown.</summary>
     public IReadOnlyList<DateTime?> GoneSince { get; init; } = [];
 
     /// <summary>When the lowest level was raised; null when none is.</summary>
@@ -23,17 +23,17 @@ public sealed record AlarmState(DateTime At, int Level)
     /// <summary>Sentence of the last raising or repeat; empty when none is raised.</summary>
     public string Say { get; init; } = "";
 
-    /// <summary>A condition nobody has looked at before.</summary>
+    /// <summary>The state of a condition that has never been evaluated.</summary>
     public static AlarmState New(DateTime at) => new(at, 0);
 
-    /// <summary>Whether another state says the same, whenever it was looked at.</summary>
+    /// <summary>Whether another state is equal, ignoring when it was evaluated.</summary>
     public bool SameAs(AlarmState other) =>
         other is not null
         && (Level, RaisedAt, LastAt, Repeats, Say) == (other.Level, other.RaisedAt, other.LastAt, other.Repeats, other.Say)
         && HoldsSince.SequenceEqual(other.HoldsSince)
         && GoneSince.SequenceEqual(other.GoneSince);
 
-    /// <summary>The same after a stretch that nobody looked at: what holds, holds anew from there on.</summary>
+    /// <summary>The state after a gap in evaluation: all durations start again from this moment.</summary>
     public AlarmState Resumed(DateTime at) => at <= At ? this : this with { At = at, HoldsSince = [], GoneSince = [] };
 }
 

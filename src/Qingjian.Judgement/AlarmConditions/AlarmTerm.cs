@@ -32,7 +32,7 @@ public enum AlarmPeriod
 /// <summary>Which field of a value is compared.</summary>
 public enum AlarmValue
 {
-    /// <summary>折算值, where there is none the measured one: what a limit is held against.</summary>
+    /// <summary>折算值, or the measured value if there is none: the value that is compared with a limit.</summary>
     Judged = 1,
 
     /// <summary>实测值.</summary>
@@ -80,14 +80,14 @@ public enum AlarmMeasure
     DayLimit = 3,
 }
 
-/// <summary>A term of an alarm condition: a comparison, a silence, or several terms joined.</summary>
+/// <summary>A term of an alarm condition: a comparison, a silence (no data), or a group of terms.</summary>
 /// <param name="Kind">What it says.</param>
 public sealed record AlarmTerm(AlarmTermKind Kind)
 {
     /// <summary>The joined terms of <see cref="AlarmTermKind.All"/> and <see cref="AlarmTermKind.Any"/>.</summary>
     public IReadOnlyList<AlarmTerm> Terms { get; init; } = [];
 
-    /// <summary>HJ 212-2017 code; empty in a silence about any factor.</summary>
+    /// <summary>HJ 212-2017 code; empty in a no-data term that covers all factors.</summary>
     public string Factor { get; init; } = "";
 
     /// <summary>Which values.</summary>
@@ -102,13 +102,14 @@ public sealed record AlarmTerm(AlarmTermKind Kind)
     /// <summary>What <see cref="Number"/> is.</summary>
     public AlarmMeasure Measure { get; init; } = AlarmMeasure.Number;
 
-    /// <summary>What it is compared with to raise.</summary>
+    /// <summary>The threshold for raising the alarm.</summary>
     public decimal Number { get; init; }
 
-    /// <summary>What it is compared with while raised, so that a value about the first number does not raise and clear all day; null for the same.</summary>
+    /// <summary>The threshold that applies while the alarm is raised, so that a value near the raising threshold does not raise and clear it all day; null to
+    /// use the same threshold.</summary>
     public decimal? Clear { get; init; }
 
-    /// <summary>Minutes of a silence.</summary>
+    /// <summary>The number of minutes without data, for a no-data term.</summary>
     public int Minutes { get; init; }
 
     /// <summary>The term and all terms in it.</summary>

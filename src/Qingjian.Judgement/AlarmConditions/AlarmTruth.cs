@@ -2,13 +2,13 @@ using System.Globalization;
 
 namespace Qingjian.Judgement.AlarmConditions;
 
-/// <summary>Whether a condition holds at a moment: yes, no, or not known. What is not known neither raises nor clears.</summary>
+/// <summary>Whether a condition holds at a moment: true, false, or unknown. An unknown result neither raises nor clears an alarm.</summary>
 internal static class AlarmTruth
 {
     /// <param name="term">The condition.</param>
-    /// <param name="feed">What is known.</param>
+    /// <param name="feed">The outlet's data.</param>
     /// <param name="at">Beijing clock.</param>
-    /// <param name="raised">By the clearing numbers instead of the raising ones.</param>
+    /// <param name="raised">Use the clearing thresholds instead of the raising ones.</param>
     internal static bool? Of(AlarmTerm term, AlarmFeed feed, DateTime at, bool raised) =>
         term.Kind switch
         {

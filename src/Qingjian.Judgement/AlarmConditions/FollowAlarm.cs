@@ -3,16 +3,16 @@ using Qingjian.Judgement.Deadlines;
 
 namespace Qingjian.Judgement.AlarmConditions;
 
-/// <summary>Follows one condition of one outlet through time. No clock and no store: the same data give the same steps however the time is cut
-/// into looks, so a house that stopped and started again loses and doubles nothing.</summary>
+/// <summary>Follows one condition of one outlet through time. It uses no clock and no storage: the same data give the same steps however the time is split into
+/// runs, so a program that stopped and started again loses and duplicates nothing.</summary>
 public static class FollowAlarm
 {
-    /// <summary>Goes on from a state to a moment.</summary>
+    /// <summary>Advances a state to a moment, and returns the new state with the events on the way.</summary>
     /// <param name="rule">The condition.</param>
-    /// <param name="state">Where it stands.</param>
+    /// <param name="state">The current state.</param>
     /// <param name="feed">What is known of the outlet, at least from the state to the moment.</param>
     /// <param name="until">Up to here, Beijing clock; nothing happens when it is not after the state.</param>
-    /// <param name="calendar">For hours that hang on workdays.</param>
+    /// <param name="calendar">For schedules that depend on workdays.</param>
     public static (AlarmState State, IReadOnlyList<AlarmEvent> Events) To(
         AlarmRule rule,
         AlarmState state,
@@ -34,7 +34,7 @@ public static class FollowAlarm
             state = Look(rule, state, feed, turns[at], watched);
             while (Next(rule, state, watched) is { } next && next.Due <= turns[at + 1])
             {
-                // What was due while a lower step still waited comes with that step.
+                // A step that fell due while a lower step was still waiting happens together with that step.
                 var when = new[] { next.Due, turns[at], state.LastAt ?? default }.Max();
                 state = Step(state, next.Kind, when);
                 events.Add(new(next.Kind, when, state.Level, Words(rule, state, feed, turns[at], next.Kind, when)));
@@ -45,7 +45,7 @@ public static class FollowAlarm
         return (state with { At = until }, events);
     }
 
-    // Between two neighbours nothing that the condition looks at changes.
+    // The moments at which the condition's inputs may change. Between two adjacent moments nothing changes.
     private static List<DateTime> Turns(AlarmRule rule, AlarmFeed feed, DateTime from, DateTime until)
     {
         var turns = new SortedSet<DateTime> { from, until };
@@ -80,7 +80,7 @@ public static class FollowAlarm
         static DateTime? Known(IReadOnlyList<DateTime?> since, int level) => level < since.Count ? since[level] : null;
     }
 
-    // What comes next if nothing changes, and when; of two at once the step down first.
+    // The next event and its time if nothing changes. Of two simultaneous events, the step down comes first.
     private static (AlarmEventKind Kind, DateTime Due)? Next(AlarmRule rule, AlarmState state, bool watched)
     {
         (AlarmEventKind Kind, DateTime Due)? next = null;

@@ -20,26 +20,26 @@ public enum CardColour
 /// <param name="Permitted">Permitted for the year, t.</param>
 public sealed record YearAmount(string Factor, decimal Tonnes, decimal Permitted)
 {
-    /// <summary>Whether the permitted amount is passed; equal is within it.</summary>
+    /// <summary>Whether the permitted amount is exceeded; an equal amount is within the permit.</summary>
     public bool IsOver => Tonnes > Permitted;
 }
 
-/// <summary>What a card rests on.</summary>
+/// <summary>The facts on which a card is based.</summary>
 /// <param name="Valid">Valid daily means of main pollutants in the quarter.</param>
 /// <param name="Exceeding">Of these, exceeding ones.</param>
 /// <param name="Amounts">Yearly amounts that are known together with a permitted amount.</param>
-/// <param name="YellowBefore">The unit stands on the last published yellow list.</param>
+/// <param name="YellowBefore">The unit is on the last published yellow list.</param>
 /// <param name="CorrectionDue">Last day of the correction it was ordered to make; null without an order.</param>
 /// <param name="CorrectedOn">Day its correction was verified; null when it was not.</param>
 public sealed record CardFacts(int Valid, int Exceeding, IReadOnlyList<YearAmount> Amounts, bool YellowBefore, DateOnly? CorrectionDue, DateOnly? CorrectedOn);
 
-/// <summary>What a run says of one unit.</summary>
+/// <summary>The result for one unit.</summary>
 /// <param name="Colour">The card; null for none.</param>
 /// <param name="Share">Exceeding over valid, 0 to 1; null without valid means.</param>
 /// <param name="Working">Chinese lines with the numbers.</param>
 public sealed record CardFinding(CardColour? Colour, decimal? Share, IReadOnlyList<string> Working);
 
-/// <summary>Says which card a unit is to be listed with. Pure.</summary>
+/// <summary>Decides which card a unit gets. A pure function.</summary>
 public static class JudgeCard
 {
     /// <param name="facts">The unit's quarter.</param>

@@ -18,11 +18,11 @@ public sealed record ActFacts(DateOnly ActTo, DateOnly DecidedOn, IReadOnlyList<
     /// <summary>The fine under the chosen tier in yuan; null while it is not known.</summary>
     public decimal? Fine { get; init; }
 
-    /// <summary>What the discretion table gives for the same facts under a tier of the other law. Without it the fine is carried to the same place in the
-    /// other range.</summary>
+    /// <summary>The fine that the discretion table gives for the same facts under a tier of the other law. Without it, the fine is mapped to the same relative
+    /// position in the other range.</summary>
     public (string Key, decimal Yuan)? OtherFine { get; init; }
 
-    /// <summary>The other law is weighed by another table, so the same place in its range says nothing.</summary>
+    /// <summary>The other law uses a different discretion table, so the same relative position in its range is meaningless.</summary>
     public bool TablesDiffer { get; init; }
 
     /// <summary>The kinds beside the fine that are proposed or decided, of <see cref="FurtherPenalty.Known"/>.</summary>

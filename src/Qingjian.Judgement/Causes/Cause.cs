@@ -5,7 +5,7 @@ namespace Qingjian.Judgement.Causes;
 /// <summary>One row of the catalogue: a cause (案由) under the articles of one law.</summary>
 /// <param name="Entry">The cause.</param>
 /// <param name="Basis">One of its bases.</param>
-/// <param name="Rule">The law file that says so.</param>
+/// <param name="Rule">The law file that defines the row.</param>
 public sealed record Cause(CauseEntry Entry, CauseBasis Basis, Rule Rule)
 {
     /// <inheritdoc cref="CauseEntry.Code"/>
@@ -29,7 +29,7 @@ public sealed record Cause(CauseEntry Entry, CauseBasis Basis, Rule Rule)
     /// <summary>Names the row: V003/code, V040/code/plan.</summary>
     public string Key => $"{Code}/{Basis.Key()}";
 
-    /// <summary>Its place among the rows that hold together: a law goes before a regulation, and that before a local one.</summary>
+    /// <summary>The row's precedence among rows that apply together: a law comes before a regulation, and a regulation before a local one.</summary>
     public int Rank =>
         Regime switch
         {
@@ -56,7 +56,7 @@ public sealed record Cause(CauseEntry Entry, CauseBasis Basis, Rule Rule)
     /// <summary>Highest figure of the ordinary tier.</summary>
     public decimal? FineMax => Basis.Tiers[0].Fine?.Max;
 
-    /// <summary>What those figures count; empty where the ordinary tier has no fine.</summary>
+    /// <summary>The unit or base of those figures; empty if the ordinary tier has no fine.</summary>
     public string FineBasis => Basis.Tiers[0].Fine?.Basis ?? "";
 
     /// <summary>What the articles impose beside the ordinary fine, for people to read. Nothing is decided by it.</summary>
@@ -82,7 +82,7 @@ public sealed record Cause(CauseEntry Entry, CauseBasis Basis, Rule Rule)
     /// <summary>The article names another department, or leaves it to the local government to name one.</summary>
     public bool NeedsAssignment { get; init; }
 
-    /// <summary>The assignment that holds for a place on a day, or null.</summary>
+    /// <summary>The assignment in force for a place on a day, or null.</summary>
     /// <param name="division">Six-digit code of the place.</param>
     /// <param name="day">Day on which the power is used.</param>
     public Assignment? AssignmentIn(string division, DateOnly day) =>
@@ -95,7 +95,7 @@ public sealed record Cause(CauseEntry Entry, CauseBasis Basis, Rule Rule)
     /// <summary>Trust in the row.</summary>
     public Trust Trust => Rule.Trust;
 
-    /// <summary>True when the row holds in a division, or in some part of it.</summary>
+    /// <summary>True when the row applies in a division, or in some part of it.</summary>
     /// <param name="division">Its code, or the leading digits of that; empty for anywhere.</param>
     public bool HoldsIn(string division) =>
         Basis.Area is not { } area
@@ -104,6 +104,6 @@ public sealed record Cause(CauseEntry Entry, CauseBasis Basis, Rule Rule)
 
     private static string Leading(string code) => code.Length <= 6 && code.EndsWith("00", StringComparison.Ordinal) ? Leading(code[..^2]) : code;
 
-    /// <summary>True when the row holds for an act of this day.</summary>
+    /// <summary>True when the row applies to an act of this day.</summary>
     public bool HoldsOn(DateOnly day) => (ValidFrom is not { } from || day >= from) && (ValidTo is not { } to || day <= to);
 }

@@ -1,7 +1,8 @@
 namespace Qingjian.Judgement.Causes;
 
-/// <summary>What a bureau or a later release adds to a shipped cause without taking its place, so that later corrections still arrive.</summary>
-/// <param name="Code">Of the shipped cause.</param>
+/// <summary>Additions by a bureau or a later release to a shipped cause. They do not replace it, so later corrections to the shipped cause still
+/// apply.</summary>
+/// <param name="Code">The code of the shipped cause.</param>
 public sealed record CauseAddition(string Code)
 {
     /// <summary>Further <see cref="CauseEntry.Words"/>.</summary>
@@ -10,7 +11,7 @@ public sealed record CauseAddition(string Code)
     /// <summary>Further <see cref="CauseEntry.Told"/>.</summary>
     public IReadOnlyList<string> Told { get; init; } = [];
 
-    /// <summary>Shipped words and told facts that the bureau does not want.</summary>
+    /// <summary>Shipped search words and example facts that the bureau does not want.</summary>
     public IReadOnlyList<string> Dropped { get; init; } = [];
 
     /// <summary>Further bases; each takes the place of a shipped one with its key.</summary>
@@ -22,7 +23,7 @@ public sealed record CauseAddition(string Code)
     /// <inheritdoc cref="CauseEntry.Assignments"/>
     public IReadOnlyList<Assignment> Assignments { get; init; } = [];
 
-    /// <summary>The shipped cause with all this.</summary>
+    /// <summary>The shipped cause with these additions applied.</summary>
     public CauseEntry On(CauseEntry shipped) =>
         shipped with
         {

@@ -13,7 +13,8 @@ public sealed class CauseCatalogue
     private readonly List<Cause> local;
     private readonly ConcurrentDictionary<string, CauseCatalogue> areas = new(StringComparer.Ordinal);
 
-    // Shipped revisions are laid on the shipped causes. A cause of the bureau's own file takes the place of the shipped one; an addition is laid on that.
+    // Shipped revisions are applied to the shipped causes. A cause in the bureau's own file replaces the shipped one; an addition is applied on top of the
+    // shipped one.
     internal CauseCatalogue(IEnumerable<CauseFile> files)
     {
         var ordered = files
@@ -57,7 +58,7 @@ public sealed class CauseCatalogue
         (byCode, followers, search, local) = Indexes(All);
     }
 
-    // The shipped lists cannot know an ended row that the bureau wrote, or whose successor it changed.
+    // Whether the bureau wrote the row or changed its successor. The shipped predecessor lists cannot know such an ended row.
     private bool IsOwn(Cause row) =>
         Shipped(row.Code)?.Bases.FirstOrDefault(each => each.Key() == row.Basis.Key()) is not { } basis || basis.Successor != row.Basis.Successor;
 
@@ -87,7 +88,7 @@ public sealed class CauseCatalogue
             ? areas.GetOrAdd(string.Join(' ', foreign.Select(row => row.Key)), _ => new(this, All.Where(row => row.HoldsIn(division))))
             : this;
 
-    /// <summary>One cause as it holds, or null.</summary>
+    /// <summary>The effective entry of a cause, or null.</summary>
     public CauseEntry? Entry(string code) => Of(code).FirstOrDefault()?.Entry;
 
     /// <summary>One cause as the program ships it, or null.</summary>
@@ -105,7 +106,7 @@ public sealed class CauseCatalogue
     /// <summary>The rows of one cause.</summary>
     public IEnumerable<Cause> Of(string code) => byCode[code];
 
-    /// <summary>The rows that hold for an act of this day.</summary>
+    /// <summary>The rows that apply to an act of this day.</summary>
     public IReadOnlyList<Cause> For(DateOnly actDay) => All.Where(cause => cause.HoldsOn(actDay)).ToArray();
 
     /// <summary>The candidate bases for a decision (从旧兼从轻, 处罚法 art 37): the rows of the day of the act, and those that came into force
@@ -125,7 +126,8 @@ public sealed class CauseCatalogue
                 .Concat(successors.DistinctBy(cause => cause.Key))
                 .Where(cause => (cause.HoldsOn(actDay) && (cause.Code == code || own.Count == 0)) || IsNewer(cause)),
         ];
-        // The other half of a pair may stand under another code. A row with a successor of its own is not offered the special articles of other causes.
+        // The other half of an old and new pair may be under another code. A row with a successor of its own is not offered the special articles of other
+        // causes.
         var earlier = rows.Where(cause => cause.Code == code && IsNewer(cause)).SelectMany(Named).Distinct();
         var paired = earlier
             .SelectMany(key => Of(key.Split('/')[0]).Where(cause => cause.Key == key && cause.HoldsOn(actDay)))
@@ -143,7 +145,7 @@ public sealed class CauseCatalogue
 
     /// <summary>The rows that some words or a text of facts point to: one for each act, the likeliest first. A person chooses.</summary>
     /// <param name="text">Chinese, as an officer or a verdict words it; or a code, or an article.</param>
-    /// <param name="element">water or air leaves out the causes of the other; anything else leaves out none.</param>
+    /// <param name="element">The value water excludes air causes, and air excludes water causes; any other value excludes none.</param>
     /// <param name="actDay">Day of the act.</param>
     public IReadOnlyList<CauseHit> Search(string text, string element, DateOnly actDay) =>
         search.Value.Find(

@@ -7,10 +7,10 @@ namespace Qingjian.Judgement.Causes;
 /// <param name="Bases">One for each law and item.</param>
 public sealed record CauseEntry(string Code, string Name, string Element, IReadOnlyList<CauseBasis> Bases)
 {
-    /// <summary>A few words that tell it from its neighbours.</summary>
+    /// <summary>A few words that distinguish the cause from similar ones.</summary>
     public string? Hint { get; init; }
 
-    /// <summary>What officers call it. Words with a space between them must both stand in a text.</summary>
+    /// <summary>What officers call the cause. Words separated by a space must all appear in a text.</summary>
     public IReadOnlyList<string> Words { get; init; } = [];
 
     /// <summary>Typical facts in everyday words, from which the search learns.</summary>
@@ -30,20 +30,20 @@ public sealed record CauseEntry(string Code, string Name, string Element, IReadO
 /// <param name="Document">Its title, number and clause, as a paper cites it.</param>
 public sealed record Assignment(string Document)
 {
-    /// <summary>Six-digit code of the division in which it holds.</summary>
+    /// <summary>Six-digit code of the division in which the assignment applies.</summary>
     public string? Area { get; init; }
 
     /// <summary>First day on which the bureau has the power.</summary>
     public DateOnly? From { get; init; }
 
-    /// <summary>Last such day; null while it holds.</summary>
+    /// <summary>The last such day; null while the basis is in force.</summary>
     public DateOnly? Until { get; init; }
 }
 
-/// <summary>The title of a case whose facts speak of one of the other acts that an article punishes.</summary>
+/// <summary>The title of a case whose facts describe one of the other acts that an article punishes.</summary>
 /// <param name="Title">As <see cref="CauseBasis.Title"/>.</param>
-/// <param name="Words">The facts hold one of these.</param>
-/// <param name="Unless">They hold none of these, which speak of the act that the usual title names.</param>
+/// <param name="Words">The facts must contain one of these words.</param>
+/// <param name="Unless">The facts must contain none of these words, which describe the act that the usual title names.</param>
 public sealed record OtherTitle(string Title, IReadOnlyList<string> Words, IReadOnlyList<string> Unless)
 {
     /// <summary>Whether it describes these facts.</summary>
@@ -76,10 +76,10 @@ public sealed record CauseBasis(string Regime, string Penalty, IReadOnlyList<Fin
     /// <summary>What the item covers, Chinese.</summary>
     public string? ItemName { get; init; }
 
-    /// <summary>First day of an act for which it holds; null where that is long ago.</summary>
+    /// <summary>The first day of acts to which the basis applies; null if that is long ago.</summary>
     public DateOnly? From { get; init; }
 
-    /// <summary>Last such day; null while it holds.</summary>
+    /// <summary>The last such day; null while the basis is in force.</summary>
     public DateOnly? Until { get; init; }
 
     /// <summary>违反的条款; null where no article states the duty.</summary>
@@ -97,10 +97,10 @@ public sealed record CauseBasis(string Regime, string Penalty, IReadOnlyList<Fin
     /// <summary>As <see cref="CauseEntry.Told"/>, for this item.</summary>
     public IReadOnlyList<string> Told { get; init; } = [];
 
-    /// <summary>What the article has the bureau order, where that is not 责令改正.</summary>
+    /// <summary>What the article requires the bureau to order, if that is not 责令改正.</summary>
     public string? Orders { get; init; }
 
-    /// <summary>Whether a daily fine (按日连续处罚) may follow; null where nobody has said.</summary>
+    /// <summary>Whether a daily fine (按日连续处罚) may follow; null if unspecified.</summary>
     public bool? DailyFine { get; init; }
 
     /// <summary>Articles by which the case goes to the police for detention.</summary>
@@ -112,17 +112,18 @@ public sealed record CauseBasis(string Regime, string Penalty, IReadOnlyList<Fin
     /// <summary>Who may impose it, where that is not every city or county bureau.</summary>
     public string? Authority { get; init; }
 
-    /// <summary>No city or county bureau may impose it, but the province, the ministry or a government, as <see cref="Authority"/> says.</summary>
+    /// <summary>Only the province, the ministry or a government may impose the penalty, as <see cref="Authority"/> says, and no city or county
+    /// bureau.</summary>
     public bool HigherLevel { get; init; }
 
     /// <summary>A remark for the lawyer.</summary>
     public string? Note { get; init; }
 
-    /// <summary>Names it within its cause: code, code/plan.</summary>
+    /// <summary>Identifies the basis within its cause: code, code/plan.</summary>
     public string Key() => Item is null ? Regime : $"{Regime}/{Item}";
 }
 
-/// <summary>证明要件: one thing without which a cause is not proven.</summary>
+/// <summary>证明要件: one element without which a cause is not proven.</summary>
 /// <param name="Id">Stored cases name it by this.</param>
 /// <param name="Name">Chinese.</param>
 /// <param name="How">What usually proves it.</param>

@@ -5,7 +5,7 @@ namespace Qingjian.Judgement.Causes;
 /// <summary>One law file of the catalogue of causes.</summary>
 internal sealed record CauseFile(Rule Rule, IReadOnlyList<CauseEntry> Entries, IReadOnlyList<LeftOutArticle> LeftOut)
 {
-    /// <summary>It is one of the project's own.</summary>
+    /// <summary>Whether this is one of the project's own files.</summary>
     public bool Shipped => Rule.Id.StartsWith("causes-", StringComparison.Ordinal);
 
     /// <summary>What it adds to shipped causes.</summary>

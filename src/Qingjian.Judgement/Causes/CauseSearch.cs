@@ -5,26 +5,25 @@ namespace Qingjian.Judgement.Causes;
 
 /// <summary>A row that a text points to.</summary>
 /// <param name="Row">The row.</param>
-/// <param name="Sure">It leads so clearly that a form may preselect it.</param>
+/// <param name="Sure">The hit leads so clearly that a form may preselect it.</param>
 /// <param name="Outdone">A cause whose known articles begin after the act fits the words about as well, or better.</param>
 public sealed record CauseHit(Cause Row, bool Sure, bool Outdone = false);
 
-/// <summary>
-/// Ranks causes by the words of officers. The weights were chosen on a quarter of the catalogue's own told facts, held out; no real decision went into them.
-/// </summary>
+/// <summary>Ranks causes by the words of officers. The weights were tuned on a held-out quarter of the catalogue's own example facts; no real decision was
+/// used.</summary>
 internal sealed partial class CauseSearch
 {
     private const int Max = 12;
 
-    // A hit is sure where it has this score and this multiple of the next one's; one below a share of the first is not offered.
+    // A hit is sure if it reaches the minimum score and this multiple of the next hit's score. A hit below the minimum share of the top score is not offered.
     private const double SureScore = 60,
         SureLead = 1.6,
         MinShare = 0.25;
 
-    // What a phrase of the catalogue adds for each character, where the text holds it whole.
+    // The score per character of a catalogue phrase that the text contains in full.
     private const double PhraseWeight = 2;
 
-    // The row without an item stands for the cause as a whole; an item goes before it with more than this share of the cause's score.
+    // The row without an item represents the whole cause. An item ranks above it if the item has more than this share of the cause's score.
     private const double WholeShare = 0.6;
 
     private readonly List<IGrouping<string, Cause>> causes;
@@ -85,7 +84,7 @@ internal sealed partial class CauseSearch
         double ItemScore(Cause row) => row.Item is null ? scores[row.Code] * WholeShare : items.GetValueOrDefault((row.Code, row.Item));
     }
 
-    // Causes that bureaus meet often have more told facts, and go first among equals.
+    // Common causes have more example facts, and rank first among equals.
     private static double Score(CauseEntry entry, double byWords, string text)
     {
         var phrases = PhrasesOf(entry)
@@ -95,7 +94,7 @@ internal sealed partial class CauseSearch
         return (byWords + (PhraseWeight * phrases)) * (1 + (0.3 * Math.Log(1 + entry.Told.Count)));
     }
 
-    // A code, or the number of a penalty article with or without its law.
+    // Finds rows by a code, or by the number of a penalty article with or without its law.
     private List<CauseHit> Named(string text, Func<Cause, bool> allowed)
     {
         var article = Article.Match(text.Replace(" ", "", StringComparison.Ordinal));

@@ -11,10 +11,10 @@ public static class ChoiceOfLaw
     /// <summary>The articles that say so.</summary>
     public const string Articles = "行政处罚法第37条、生态环境法典第1057条";
 
-    /// <summary>Holds a tier against the law on the other side of a change. Null where the law has not changed between the act and the decision.</summary>
-    /// <param name="chosen">The tier that the case rests on, or is to.</param>
+    /// <summary>Compares a tier with the law on the other side of a change of law. Null if the law has not changed between the act and the decision.</summary>
+    /// <param name="chosen">The tier on which the case is, or is to be, based.</param>
     /// <param name="all">As <see cref="CauseCatalogue.Provisions"/> gives them.</param>
-    /// <param name="facts">Of the case.</param>
+    /// <param name="facts">The facts of the case.</param>
     public static LawOutcome? Of(Provision chosen, IReadOnlyList<Provision> all, ActFacts facts)
     {
         var old = chosen.HoldsOn(facts.ActTo);
@@ -29,7 +29,7 @@ public static class ChoiceOfLaw
                 : chosen.Successor == CauseBasis.NoSuccessor ? With(LawApplied.Neither, $"{chosen.Penalty}已不再适用，新法对这一行为不再处罚。", null)
                 : With(LawApplied.ByReview, Gone(chosen.Penalty), null);
         var fitting = answering.Where(each => facts.Party.Any(each.Tier.Fits)).ToList();
-        // A regulation that is still in force goes on holding for those whom the new law leaves out.
+        // A regulation that is still in force continues to apply to parties whom the new law leaves out.
         var stays = old && !(chosen.Until < facts.DecidedOn);
         if (fitting.Count == 0)
             return stays ? null : With(LawApplied.Neither, $"{its}（{answering[0].Penalty}）不处罚这一类当事人。", null);
@@ -37,7 +37,7 @@ public static class ChoiceOfLaw
         bool Holds(Aggravation? condition) => condition is not { } asked || asked == chosen.Tier.If || facts.Found.Contains(asked);
         List<Aggravation> conditions = [.. fitting.Select(each => each.Tier.If).OfType<Aggravation>().Distinct()];
         var held = fitting.FindAll(each => Holds(each.Tier.If));
-        // An aggravated tier that holds takes the place of the ordinary one beside it.
+        // An aggravated tier that applies replaces the corresponding ordinary tier.
         var options = held.FindAll(each =>
             each.Tier.If is not null || !held.Exists(up => up.Tier.If is not null && up.Row == each.Row && up.Tier.Parties.SequenceEqual(each.Tier.Parties))
         );
@@ -47,7 +47,7 @@ public static class ChoiceOfLaw
             return With(LawApplied.Neither, said, new(fitting[0], new(0, 0), 0)) with { Conditions = conditions };
         }
 
-        // Until somebody says which holds, the general article stands for the act, and not those on its special kinds.
+        // Until somebody selects an article, the general article represents the act, and not those on its special kinds.
         var named = options.FindAll(each => each.Key == facts.Compared);
         var pool =
             named.Count > 0 ? named
@@ -81,7 +81,7 @@ public static class ChoiceOfLaw
         };
     }
 
-    /// <summary>What to say of an article that has ended without a known successor.</summary>
+    /// <summary>The explanation for an article that has ended without a known successor.</summary>
     public static string Gone(string article) => $"{article}已不再适用，目录中没有接替它的罚则：这一行为可能已经不再处罚，请先请法制机构核对。";
 
     private static string Unpunished(Provision newer) =>
@@ -146,7 +146,7 @@ public static class ChoiceOfLaw
             : null;
     }
 
-    // What the same facts cost under the other law.
+    // The fine for the same facts under the other law.
     private static decimal? OtherFine(LawSide own, Provision other, FineRange? range, ActFacts facts)
     {
         if (facts.Fine is not { } fine || own.Range is not { } from || range is not { } to)
@@ -164,7 +164,7 @@ public static class ChoiceOfLaw
             return null;
         return Whole(to.Min + (top - to.Min) * Math.Min(1, (fine - from.Min) / (max - from.Min)));
 
-        // A difference of less than a yuan comes of the arithmetic.
+        // A difference of less than a yuan is a rounding error.
         decimal Whole(decimal yuan) => Math.Abs(yuan - fine) < 1 ? fine : Math.Round(yuan, 0, MidpointRounding.AwayFromZero);
     }
 

@@ -16,7 +16,7 @@ public sealed partial record Citation(string Law, int Article, int? Paragraph, i
     [GeneratedRegex("第([0-9]+)(.)")]
     private static partial Regex Step { get; }
 
-    /// <summary>The places that the catalogue means by 生态环境法典第1175条第1款第8项、第2款；水污染防治法第10条. Null where the text is not of that form.</summary>
+    /// <summary>Parses citations in the catalogue's form, such as 生态环境法典第1175条第1款第8项、第2款；水污染防治法第10条. Null if the text is not in that form.</summary>
     public static IReadOnlyList<Citation>? Read(string text)
     {
         var places = new List<Citation>();
@@ -46,6 +46,6 @@ public sealed partial record Citation(string Law, int Article, int? Paragraph, i
     /// <summary>The first place of such a text, or null.</summary>
     public static Citation? First(string text) => Read(text) is [var first, ..] ? first : null;
 
-    /// <summary>As <see cref="Read"/> takes it.</summary>
+    /// <summary>The citation in the form that <see cref="Read"/> accepts.</summary>
     public override string ToString() => $"{Law}第{Article}条{(Paragraph is { } paragraph ? $"第{paragraph}款" : "")}{(Item is { } item ? $"第{item}项" : "")}";
 }

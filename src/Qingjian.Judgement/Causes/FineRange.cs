@@ -5,7 +5,7 @@ namespace Qingjian.Judgement.Causes;
 /// <param name="Max">Highest fine; null when the law names none.</param>
 public sealed record FineRange(decimal Min, decimal? Max)
 {
-    /// <summary>The range in yuan, or null while the cost or investment that it is counted from is not known.</summary>
+    /// <summary>The range in yuan, or null while the cost or investment on which it is based is unknown.</summary>
     /// <param name="min">Lowest figure of the law.</param>
     /// <param name="max">Highest figure of the law.</param>
     /// <param name="basis">What the figures count; see <see cref="StatutoryFine.Basis"/>.</param>
@@ -21,10 +21,10 @@ public sealed record FineRange(decimal Min, decimal? Max)
         return new((min ?? 0) * unit, max * unit);
     }
 
-    /// <summary>True when the figures of the law are not yuan but count from a cost or an investment.</summary>
+    /// <summary>True when the law's figures are not yuan but multiples or percentages of a base, such as a cost or an investment.</summary>
     public static bool IsCounted(string basis) => basis is "percent_of_total_investment" or "times_of_disposal_cost" or "times_of" or "percent_of";
 
-    /// <summary>True when neither end lies higher and one lies lower. Ranges that cross are neither lighter nor heavier: a person weighs them.</summary>
+    /// <summary>True when neither end is higher and at least one is lower. Ranges that cross are neither lighter nor heavier: a person weighs them.</summary>
     public bool LighterThan(FineRange other)
     {
         ArgumentNullException.ThrowIfNull(other);

@@ -5,7 +5,7 @@ namespace Qingjian.Judgement.Causes;
 /// <summary>档次: one range of fines of an article, with its condition and everything else that the article imposes there.</summary>
 public sealed record FineTier
 {
-    /// <summary>Null for the ordinary tier. Tiers of an old and a new law that answer to each other have the same.</summary>
+    /// <summary>Null for the ordinary tier. Corresponding tiers of an old and a new law have the same id.</summary>
     public string? Id { get; init; }
 
     /// <summary>Its condition in words.</summary>
@@ -14,16 +14,16 @@ public sealed record FineTier
     /// <summary>Set where the condition is an aggravation that must be proved.</summary>
     public Aggravation? If { get; init; }
 
-    /// <summary>The kinds of party for which it holds; empty for all.</summary>
+    /// <summary>The kinds of party to which the tier applies; empty for all.</summary>
     public IReadOnlyList<PartyForm> Parties { get; init; } = [];
 
-    /// <summary>Where it differs from <see cref="CauseBasis.Duty"/>.</summary>
+    /// <summary>Set only if it differs from <see cref="CauseBasis.Duty"/>.</summary>
     public string? Duty { get; init; }
 
-    /// <summary>Where it differs from <see cref="CauseBasis.Penalty"/>.</summary>
+    /// <summary>Set only if it differs from <see cref="CauseBasis.Penalty"/>.</summary>
     public string? Penalty { get; init; }
 
-    /// <summary>Where it differs from <see cref="CauseBasis.Title"/>.</summary>
+    /// <summary>Set only if it differs from <see cref="CauseBasis.Title"/>.</summary>
     public string? Title { get; init; }
 
     /// <summary>Null where the tier has no fine.</summary>
@@ -38,7 +38,7 @@ public sealed record FineTier
     /// <summary>False where no daily fine may follow in this tier, although its basis allows one.</summary>
     public bool? DailyFine { get; init; }
 
-    /// <summary>Whether it holds for a kind of party.</summary>
+    /// <summary>Whether the tier applies to a kind of party.</summary>
     public bool Fits(PartyForm party) => Parties.Count == 0 || Parties.Contains(party);
 
     /// <summary>What it imposes beside the fine, for people to read.</summary>
@@ -72,7 +72,7 @@ public record StatutoryFine
     /// <summary>Whether the bureau has to fine.</summary>
     public Ordered Order { get; init; }
 
-    /// <summary>The amount in yuan that it counts from, by its name; null for a fine in yuan.</summary>
+    /// <summary>The name of the amount in yuan on which the fine is based; null for a fine stated in yuan.</summary>
     public string? BaseName() =>
         Basis switch
         {
@@ -82,7 +82,7 @@ public record StatutoryFine
             _ => null,
         };
 
-    /// <summary>次 or 台, where the fine is for each; else null.</summary>
+    /// <summary>次 or 台 if the fine is per unit; otherwise null.</summary>
     public string? UnitName() =>
         Basis switch
         {
@@ -91,18 +91,18 @@ public record StatutoryFine
             _ => null,
         };
 
-    /// <summary>What has to be known to count it, as a form asks for it: 违法所得（元）, 次数, 数量（台）. Null for a sum in yuan.</summary>
+    /// <summary>The form label of the input needed to calculate the fine: 违法所得（元）, 次数, 数量（台）. Null for a fine stated in yuan.</summary>
     public string? CountedFrom() =>
         BaseName() is { } name ? $"{name}（元）"
         : UnitName() is { } unit ? (unit == "次" ? "次数" : $"数量（{unit}）")
         : null;
 
-    /// <summary>The range in yuan; null while its base is not known. A fine for each unit is that for one while the number is not known.</summary>
+    /// <summary>The range in yuan; null while its base is unknown. A fine per unit is calculated for one unit while the number is unknown.</summary>
     /// <param name="counted">The base in yuan, or the number of units.</param>
     public FineRange? Range(decimal? counted)
     {
         var range = UnitName() is not null && counted is { } units ? new((Min ?? 0) * units, Max * units) : FineRange.Of(Min, Max, Basis, Floor, counted);
-        // A fixed share has to be an amount that can be paid.
+        // A fixed share is rounded down to the fen, so that it can be paid.
         if (range is not null && range.Min == range.Max)
             range = new(decimal.Round(range.Min, 2, MidpointRounding.ToZero), decimal.Round(range.Min, 2, MidpointRounding.ToZero));
         return range is null ? null : new(Bound(range.Min), range.Max is { } max ? Bound(max) : Most);
@@ -148,7 +148,7 @@ public sealed record PersonsFine : StatutoryFine
     /// <summary>That condition in words.</summary>
     public string? When { get; init; }
 
-    /// <summary>Where its article is not that of the tier.</summary>
+    /// <summary>Set only if its article differs from that of the tier.</summary>
     public string? Penalty { get; init; }
 
     /// <summary>Further penalties on those persons.</summary>
@@ -192,13 +192,14 @@ public sealed record FurtherPenalty(IReadOnlyList<string> Kinds, Ordered Order)
     /// <summary>Set where it is not the bureau's own decision.</summary>
     public ImposedBy? By { get; init; }
 
-    /// <summary>Where its article is not that of the tier.</summary>
+    /// <summary>Set only if its article differs from that of the tier.</summary>
     public string? Article { get; init; }
 
-    /// <summary>The article says "A, or B": the bureau chooses between its own order with the same condition and this, which another body decides.</summary>
+    /// <summary>The article says "A, or B": the bureau chooses between its own order under the same condition and this penalty, which another body
+    /// decides.</summary>
     public bool Instead { get; init; }
 
-    /// <summary>Whether this is the other half of such a choice.</summary>
+    /// <summary>Whether this penalty is the alternative to the given one in such a choice.</summary>
     /// <param name="own">A penalty of the same tier.</param>
     public bool Replaces(FurtherPenalty own) =>
         Instead && By is not null && own.By is null && own.If == If && own.Kinds.Any(kind => kind.StartsWith("责令", StringComparison.Ordinal));
@@ -222,16 +223,16 @@ public sealed record FurtherPenalty(IReadOnlyList<string> Kinds, Ordered Order)
 /// <summary>Whether an article leaves a choice.</summary>
 public enum Ordered
 {
-    /// <summary>It leaves none.</summary>
+    /// <summary>The penalty is mandatory.</summary>
     [Label("应当")]
     Shall,
 
-    /// <summary>It leaves one.</summary>
+    /// <summary>The penalty is optional.</summary>
     [Label("可以")]
     May,
 }
 
-/// <summary>A condition under which an article is harder.</summary>
+/// <summary>A condition under which an article is more severe.</summary>
 public enum Aggravation
 {
     /// <summary>The circumstances are serious.</summary>

@@ -2,8 +2,8 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Judgement.Causes;
 
-/// <summary>Reads the earlier form of the catalogue, in which a row had one range and a summary in words. Stored cases and a bureau's own files may hold
-/// it. This is the only place that draws anything from such a summary.</summary>
+/// <summary>Reads the earlier form of the catalogue, in which a row had one range and a summary in words. Stored cases and a bureau's own files may contain it.
+/// This is the only place that derives anything from such a summary.</summary>
 public static class FlatCauses
 {
     private static readonly (string Kind, string[] Words)[] Kinds =
@@ -22,7 +22,7 @@ public static class FlatCauses
         ("禁止从业", ["禁业"]),
     ];
 
-    /// <summary>The one tier of such a row. Whatever its summary names is allowed, and nothing is ordered.</summary>
+    /// <summary>The single tier of such a row. Every penalty that its summary names is optional; none is mandatory.</summary>
     public static FineTier Tier(decimal? min, decimal? max, string basis, decimal? floor, string summary) =>
         new()
         {

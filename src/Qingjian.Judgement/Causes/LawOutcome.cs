@@ -1,9 +1,9 @@
 namespace Qingjian.Judgement.Causes;
 
-/// <summary>Which law holds for an act from before a change of law.</summary>
+/// <summary>Which law applies to an act committed before a change of law.</summary>
 public enum LawApplied
 {
-    /// <summary>That of the day of the act, because the new one is not lighter.</summary>
+    /// <summary>The law of the day of the act, because the new law is not lighter.</summary>
     [Label("适用行为时的法律")]
     Old,
 
@@ -15,11 +15,11 @@ public enum LawApplied
     [Label("不得处罚")]
     Neither,
 
-    /// <summary>It is known once the fine is.</summary>
+    /// <summary>The answer depends on the amount of the fine, which is not known yet.</summary>
     [Label("算出罚款后再比较")]
     ByAmount,
 
-    /// <summary>No rule tells, as when the fine is lower under one law and the other penalties are lighter under the other.</summary>
+    /// <summary>No rule decides, as when the fine is lower under one law and the other penalties are lighter under the other.</summary>
     [Label("由法制审核确定")]
     ByReview,
 }
@@ -42,16 +42,16 @@ public enum Lighter
 
 /// <summary>One of the two laws in a case.</summary>
 /// <param name="Provision">Its tier.</param>
-/// <param name="Range">Null while its base is not known; nought to nought where it does not fine.</param>
+/// <param name="Range">Null while its base is unknown; zero to zero if the tier has no fine.</param>
 /// <param name="Fine">The fine in yuan that it gives in this case; null while that is not known.</param>
 public sealed record LawSide(Provision Provision, FineRange? Range, decimal? Fine);
 
 /// <summary>What the two laws provide of one kind beside the fine.</summary>
 /// <param name="Name">Chinese.</param>
 /// <param name="Old">What the old law says; empty for nothing.</param>
-/// <param name="New">The same of the new law.</param>
-/// <param name="Lighter">In this case. It is <see cref="Lighter.Neither"/> for what does not touch the party.</param>
-/// <param name="InCase">Whether it touches this case, in a few words.</param>
+/// <param name="New">What the new law says; empty for nothing.</param>
+/// <param name="Lighter">Which law is lighter in this case; <see cref="Lighter.Neither"/> for a penalty that does not affect the party.</param>
+/// <param name="InCase">Whether the penalty affects this case, in a few words.</param>
 public sealed record Consequence(string Name, string Old, string New, Lighter Lighter, string InCase);
 
 /// <summary>The answer of <see cref="ChoiceOfLaw"/>.</summary>
@@ -65,21 +65,21 @@ public sealed record LawOutcome(LawApplied Applies, string Said)
     /// <summary>Null where the new law has nothing for them.</summary>
     public LawSide? New { get; init; }
 
-    /// <summary>By the fines in this case, or by ranges that leave no doubt; null while that is open.</summary>
+    /// <summary>Which law is lighter by the fines in this case, or by ranges that leave no doubt; null while that is open.</summary>
     public Lighter? ByFine { get; init; }
 
     /// <summary>The penalties beside the fine.</summary>
     public IReadOnlyList<Consequence> Consequences { get; init; } = [];
 
-    /// <summary>The tiers of the other law that may answer to the chosen one, as far as their conditions hold.</summary>
+    /// <summary>The tiers of the other law that may correspond to the chosen one and whose conditions are met.</summary>
     public IReadOnlyList<Provision> Options { get; init; } = [];
 
-    /// <summary>The options differ in their fines, and the facts do not say which holds.</summary>
+    /// <summary>The options differ in their fines, and the facts do not determine which applies.</summary>
     public bool Undecided { get; init; }
 
     /// <summary>Aggravations that would bring further tiers of the other law among the options.</summary>
     public IReadOnlyList<Aggravation> Conditions { get; init; } = [];
 
-    /// <summary>The part of the new tier's acts that the old law punished; null where it punished all. The case has to lie within it.</summary>
+    /// <summary>The part of the new tier's acts that the old law punished; null if it punished all. The case must fall within that part.</summary>
     public string? Only { get; init; }
 }

@@ -1,6 +1,7 @@
 namespace Qingjian.Judgement.Causes;
 
-/// <summary>Compares the penalties beside the fine. One counts where its condition holds, and the article orders it or the case imposes it.</summary>
+/// <summary>Compares the penalties beside the fine. A penalty counts if its condition is met, and either the article requires it or the case imposes
+/// it.</summary>
 internal static class OtherPenalties
 {
     private const string Gains = "没收违法所得";
@@ -40,7 +41,7 @@ internal static class OtherPenalties
             };
             all.Add(new(name, Said(then), Said(now), lighter, inCase));
         }
-        // These fall on other people, each in a case of his own.
+        // These penalties apply to other people, each in a separate case.
         if ((old.Tier.Persons ?? newer.Tier.Persons) is not null)
         {
             var inCase = old.Tier.Persons is null || newer.Tier.Persons is null ? "不得处罚责任人员" : "在责任人员的案件中比较";

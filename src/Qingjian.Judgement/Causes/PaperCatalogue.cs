@@ -5,7 +5,7 @@ namespace Qingjian.Judgement.Causes;
 /// <summary>The papers that one file of <c>law/documents</c> adds or changes.</summary>
 internal sealed record PaperCatalogue(Rule Rule, IReadOnlyList<PaperKind> Papers)
 {
-    /// <summary>The papers of a day: of each the newest row in force. The oldest row of a paper also serves earlier days.</summary>
+    /// <summary>The kinds of paper on a day, each in its newest row in force. The oldest row of a paper also applies to earlier days.</summary>
     internal static IReadOnlyList<PaperKind> On(IEnumerable<PaperCatalogue> files, DateOnly day) =>
         [
             .. files

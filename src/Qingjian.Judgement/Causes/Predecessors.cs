@@ -5,10 +5,10 @@ namespace Qingjian.Judgement.Causes;
 /// <param name="Rows">Empty where no older row punished the act.</param>
 public sealed record Predecessors(string Row, IReadOnlyList<Predecessor> Rows)
 {
-    /// <summary>Set where this is about one tier of the newer row, which is another act than its other tiers.</summary>
+    /// <summary>Set if the list is for one tier of the newer row, because that tier covers a different act from the others.</summary>
     public string? Tier { get; init; }
 
-    /// <summary>Why there is none, in Chinese.</summary>
+    /// <summary>Why there is no predecessor, in Chinese.</summary>
     public string? Why { get; init; }
 
     /// <summary>An older article did punish the act, but it is in no row of the catalogue.</summary>

@@ -15,7 +15,8 @@ public sealed record Provision(string Row, string Penalty, FineTier Tier)
     /// <inheritdoc cref="CauseBasis.Successor"/>
     public string? Successor { get; init; }
 
-    /// <summary>Null where nobody has listed them. They are then the ended rows that name it as their successor, or have its cause and item.</summary>
+    /// <summary>Null if nobody has listed them. The predecessors are then the ended rows that name this row as their successor, or that share its cause and
+    /// item.</summary>
     public Predecessors? Predecessors { get; init; }
 
     /// <inheritdoc cref="CauseBasis.Detention"/>
@@ -39,7 +40,7 @@ public sealed record Provision(string Row, string Penalty, FineTier Tier)
             Detention = row.Basis.Detention,
         };
 
-    /// <summary>True when it holds for an act of this day.</summary>
+    /// <summary>True when the provision applies to an act of this day.</summary>
     public bool HoldsOn(DateOnly day) => !(day < From) && !(day > Until);
 
     /// <summary>The tiers on the other side of a change of law that punish the same act, whatever their conditions and parties.</summary>

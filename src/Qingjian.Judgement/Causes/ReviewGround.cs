@@ -6,10 +6,10 @@ namespace Qingjian.Judgement.Causes;
 /// <param name="Why">What is in doubt, in Chinese.</param>
 public sealed record ReviewGround(string Row, string Why)
 {
-    /// <summary>The facts or the party's name hold one of these.</summary>
+    /// <summary>The facts or the party's name must contain one of these words.</summary>
     public IReadOnlyList<string> Words { get; init; } = [];
 
-    /// <summary>They hold none of these.</summary>
+    /// <summary>The facts and the party's name must contain none of these words.</summary>
     public IReadOnlyList<string> Unless { get; init; } = [];
 
     /// <summary>The party is of one of these kinds.</summary>
@@ -21,7 +21,7 @@ public sealed record ReviewGround(string Row, string Why)
     /// <summary>The ordinary tier is applied.</summary>
     public bool Ordinary { get; init; }
 
-    /// <summary>Whether it holds for a case.</summary>
+    /// <summary>Whether this ground applies to a case.</summary>
     /// <param name="told">Its facts and the name of its party.</param>
     /// <param name="tier">The chosen tier.</param>
     /// <param name="party">The kinds that the party may be.</param>

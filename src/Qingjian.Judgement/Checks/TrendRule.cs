@@ -6,9 +6,9 @@ namespace Qingjian.Judgement.Checks;
 /// <summary>When an enterprise is reminded before a limit is exceeded (苗头性问题提醒).</summary>
 /// <param name="Rule">The law file.</param>
 /// <param name="RisingHours">Successive hours that must rise.</param>
-/// <param name="RisingNear">Share of the limit below which a rise is none of anybody's business.</param>
+/// <param name="RisingNear">Share of the limit below which a rise is ignored.</param>
 /// <param name="ReachesWithinHours">Hours within which the line through them reaches the limit.</param>
-/// <param name="ForecastShare">Share of the day limit from which the forecast day mean reminds.</param>
+/// <param name="ForecastShare">Share of the day limit at which the forecast day mean triggers a reminder.</param>
 /// <param name="ForecastFromHour">Beijing hour before which no day is forecast.</param>
 /// <param name="ForecastLeastHours">Valid hours that a forecast needs.</param>
 /// <param name="ForecastRecentHours">Hours whose mean stands for the rest of the day.</param>
@@ -52,12 +52,12 @@ public enum TrendKind
 /// <param name="Kind">Which.</param>
 /// <param name="Value">The last hour, or the day mean so far.</param>
 /// <param name="Expected">The hour value in an hour, or the day mean at its end.</param>
-/// <param name="Limit">Bound it is held against.</param>
+/// <param name="Limit">The limit that the value is compared with.</param>
 /// <param name="HoursLeft">Hours until the limit is reached; null for a forecast.</param>
 /// <param name="Say">Chinese, with numbers.</param>
 public sealed record Trend(TrendKind Kind, decimal Value, decimal Expected, decimal Limit, decimal? HoursLeft, string Say);
 
-/// <summary>Looks for trends in the hours of one factor and day. Says nothing once the limit is passed: then judging speaks.</summary>
+/// <summary>Looks for trends in the hours of one factor and day. Reports nothing once the limit is exceeded, because judging takes over then.</summary>
 public static class Trends
 {
     /// <summary>Trends as they stand after the last hour.</summary>

@@ -11,8 +11,8 @@ internal static class WorkingDays
     // Far beyond any limit; ends a walk through a calendar without workdays.
     private const int Farthest = 4000;
 
-    /// <summary>The n-th workday after (or before) a day, workdays inside a pause left out. Every day on the way must be loaded;
-    /// the days beyond the calendar are all taken as workdays for the earliest possible day.</summary>
+    /// <summary>The n-th workday after (or before) a day, skipping workdays inside a pause. Every day on the way must be loaded; for the earliest possible day,
+    /// all days beyond the calendar are taken as workdays.</summary>
     internal static Counted Count(DateOnly start, int limit, bool backwards, List<(DateOnly From, DateOnly To)> pauses, DeadlineSheet sheet)
     {
         var (left, paused, missing) = (limit, 0, 0);
@@ -46,7 +46,8 @@ internal static class WorkingDays
 
 internal static class CalendarDays
 {
-    /// <summary>Start plus days, or the same date some months or years on (none: the last day of the month), lengthened by pauses.</summary>
+    /// <summary>The start plus a number of days, or the same date some months or years later (the last day of the month if that date does not exist),
+    /// lengthened by pauses.</summary>
     internal static Counted Count(DateOnly start, int limit, DeadlineUnit unit, List<(DateOnly From, DateOnly To)> pauses, DeadlineSheet sheet)
     {
         var plain = unit switch

@@ -28,11 +28,12 @@ public sealed record DeadlineRequest(string Key, DateOnly Start)
     /// <summary>Extensions granted.</summary>
     public IReadOnlyList<ExtensionGrant> Extensions { get; init; } = [];
 
-    /// <summary>For extensions that are on file: one that turns out late, as when its year's calendar comes after it, is left out and named in the working.
-    /// Else the question is refused with <c>extension-late</c>.</summary>
+    /// <summary>For extensions already on file: an extension that turns out to be late, as when its year's calendar is published afterwards, is ignored and
+    /// named in the working. If false, the request is refused with <c>extension-late</c>.</summary>
     public bool LateExtensionsLapse { get; init; }
 
-    /// <summary>Day whose table counts; null for the start day. A time that a paper told the party is the time of the paper's day.</summary>
+    /// <summary>The day whose deadline table applies; null for the start day. A limit that a paper announced to the party follows the table of the paper's
+    /// day.</summary>
     public DateOnly? LawOn { get; init; }
 
     /// <summary>Today in Beijing, for a pause that still goes on; null when none does.</summary>
@@ -68,7 +69,7 @@ public sealed record Deadline(
     /// <summary>The day on which to warn at the latest: for the agency's own limits the unshifted day.</summary>
     public DateOnly WarnOn => Rule.Side == DeadlineSide.Agency ? RawEnd : End;
 
-    /// <summary>The first day after the time: what must wait for its end may happen, a public notice counts as served (ruling U4).</summary>
+    /// <summary>The first day after the time limit: actions that must wait for its end are allowed, and a public notice counts as served (ruling U4).</summary>
     public DateOnly OpensOn => End.AddDays(1);
 
     /// <summary>True when the time is over at an instant. Limits in days run to the end of the last day, Beijing.</summary>
@@ -81,8 +82,8 @@ public closed record DeadlineAnswer
     /// <summary>The last day is known.</summary>
     public sealed record Known(Deadline Deadline) : DeadlineAnswer;
 
-    /// <summary>The last day cannot be said yet (the calendar of a year is missing, or a pause goes on). The clock is kept open and
-    /// computed when the year comes.</summary>
+    /// <summary>The last day cannot be determined yet, because a year's calendar is missing or a pause continues. The clock stays open and is computed when the
+    /// year is loaded.</summary>
     /// <param name="Rule">The limit.</param>
     /// <param name="Start">Day of the start event.</param>
     /// <param name="NotBefore">The earliest possible last day, shown as 暂定; null when even that cannot be said.</param>

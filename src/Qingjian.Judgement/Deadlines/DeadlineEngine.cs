@@ -1,7 +1,7 @@
 namespace Qingjian.Judgement.Deadlines;
 
-/// <summary>Computes statutory time limits; where the texts leave room, by the rulings U1 to U19 of <c>law/rulings</c>. Pure; the table of the start day
-/// and the loaded calendar answer. A day that no calendar covers is never guessed.</summary>
+/// <summary>Computes statutory time limits; where the texts leave room, by the rulings U1 to U19 of <c>law/rulings</c>. Pure: the result depends only on the
+/// table of the start day and the loaded calendar. A day that no calendar covers is never guessed.</summary>
 public sealed class DeadlineEngine
 {
     private readonly Rulebook book;
@@ -211,7 +211,7 @@ public sealed class DeadlineEngine
         return null;
     }
 
-    // The extensions that build on a late one fall with it.
+    // Extensions that build on a late extension lapse with it.
     private DeadlineAnswer Without(int late, Refusal why, DeadlineRequest request, DeadlineRule rule)
     {
         var standing = request.Extensions.Where(grant => grant.Step < late || rule.Extensions.First(each => each.Step == grant.Step).Kind != "extend");

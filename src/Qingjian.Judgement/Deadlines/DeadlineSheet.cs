@@ -37,7 +37,7 @@ internal sealed class DeadlineSheet(DeadlineTable table, DeadlineRule rule, Ruli
             citations.Add(citation);
     }
 
-    /// <summary>The calendar's word on a day, noted; null when its year is not loaded.</summary>
+    /// <summary>Whether a day is a workday, noting special days for the working; null if its year is not loaded.</summary>
     internal bool? IsWorkday(DateOnly day)
     {
         if (calendar.On(day) is not { } found)

@@ -8,7 +8,7 @@ public enum DeadlineCalendar
     /// <summary>工作日.</summary>
     Working = 1,
 
-    /// <summary>日历日, a last day that is no workday moves on.</summary>
+    /// <summary>日历日; a last day that is not a workday moves to the next workday.</summary>
     Calendar = 2,
 
     /// <summary>日历日, never moved.</summary>
@@ -59,8 +59,8 @@ public enum DeadlineSide
 /// <summary>A way to lengthen, replace or restart a limit.</summary>
 /// <param name="Step">1, then 2 …: a step needs the one before.</param>
 /// <param name="Kind">extend, instead, restart.</param>
-/// <param name="Limit">How much.</param>
-/// <param name="Unit">Of what.</param>
+/// <param name="Limit">The length, in the given unit.</param>
+/// <param name="Unit">The unit of the length.</param>
 /// <param name="Approver">Who approves, Chinese; empty when none.</param>
 /// <param name="Condition">When, Chinese.</param>
 /// <param name="Source">Article, Chinese.</param>
@@ -85,8 +85,8 @@ public sealed record PauseRule(string Reason, string Name, string Source, Trust 
 /// <param name="Name">Chinese.</param>
 /// <param name="EventFrom">What starts the clock, Chinese.</param>
 /// <param name="EventTo">What must have happened by its end, Chinese.</param>
-/// <param name="Limit">How much.</param>
-/// <param name="Unit">Of what.</param>
+/// <param name="Limit">The length, in the given unit.</param>
+/// <param name="Unit">The unit of the length.</param>
 /// <param name="Calendar">How it counts.</param>
 /// <param name="Backwards">True when counted back from the start event (latest day of a notice before a hearing).</param>
 /// <param name="Side">Whose time runs.</param>
@@ -94,7 +94,7 @@ public sealed record PauseRule(string Reason, string Name, string Source, Trust 
 /// <param name="Source">Article, Chinese.</param>
 /// <param name="Trust">Trust in the row.</param>
 /// <param name="Extensions">Ways to lengthen it.</param>
-/// <param name="Pauses">Reasons that do not count.</param>
+/// <param name="Pauses">Reasons for which time is not counted.</param>
 public sealed record DeadlineRule(
     string Key,
     string Name,
@@ -149,7 +149,7 @@ public sealed record DeadlineTable(Rule Rule, IReadOnlyList<DeadlineRule> All)
     /// <summary>The limit of a key, or null.</summary>
     public DeadlineRule? Find(string key) => All.FirstOrDefault(rule => rule.Key == key);
 
-    /// <summary>The limit of a key that papers and clocks rest on.</summary>
+    /// <summary>The limit of a key that papers and clocks depend on.</summary>
     /// <exception cref="KeyNotFoundException">The table lacks it.</exception>
     public DeadlineRule this[string key] => Find(key) ?? throw new KeyNotFoundException($"{Rule.Path} has no limit “{key}”.");
 

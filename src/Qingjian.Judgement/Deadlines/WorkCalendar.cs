@@ -11,7 +11,7 @@ public readonly record struct CalendarDay(bool IsWorkday, string Name, bool Prov
 
 /// <summary>One loaded year.</summary>
 /// <param name="Year">Year.</param>
-/// <param name="Provisional">True when no notice stands behind it: loaded as provisional, or built from weekends and fixed-date holidays only.</param>
+/// <param name="Provisional">True when it is not based on a notice: loaded as provisional, or built from weekends and fixed-date holidays only.</param>
 /// <param name="Source">The law file.</param>
 /// <param name="Special">Days that differ from the plain rule of the week.</param>
 public sealed record CalendarYear(int Year, bool Provisional, Rule Source, IReadOnlyDictionary<DateOnly, CalendarDay> Special)

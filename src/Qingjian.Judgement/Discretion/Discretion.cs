@@ -24,11 +24,12 @@ public enum AdjustmentKind
 /// <param name="Reason">Chinese; required.</param>
 public sealed record Adjustment(AdjustmentKind Kind, decimal Percent, string Reason)
 {
-    /// <summary>Where an item of a list says by how much 从轻 lowers: the percent is then of the computed fine, and must lie within it.</summary>
+    /// <summary>Set if an item of a leniency list says by how much 从轻 lowers the fine. The percent then refers to the computed fine, and must be within this
+    /// range.</summary>
     public FineCut? Cut { get; init; }
 }
 
-/// <summary>The share of a computed fine that is taken off, e.g. for a public apology. The fine never falls below the statutory minimum by it.</summary>
+/// <summary>The share of a computed fine that is taken off, e.g. for a public apology. The cut never takes the fine below the statutory minimum.</summary>
 /// <param name="Least">Percent, above 0.</param>
 /// <param name="Most">Percent, from <paramref name="Least"/> to 100.</param>
 public sealed record FineCut(decimal Least, decimal Most);
@@ -59,14 +60,14 @@ public sealed record DiscretionResult(
     /// <summary>The calculation as rows, from the statutory range to the fine.</summary>
     public IReadOnlyList<FineStep> Steps { get; init; } = [];
 
-    /// <summary>The share within which 从轻 had to lower the fine; null where the table's own bound held.</summary>
+    /// <summary>The range within which 从轻 had to lower the fine; null if the table's own bound applied.</summary>
     public FineCut? Cut { get; init; }
 
     /// <summary>The fines in yuan that the chosen row of a table of bands allows; null in other tables.</summary>
     public FineRange? Band { get; init; }
 
-    /// <summary>True when a person may confirm this amount without a collective discussion: it lies as near to the computed fine as the table lets
-    /// an adjustment move it (ruling U11).</summary>
+    /// <summary>True when a person may confirm this amount without a collective discussion, because it is within the adjustment of the computed fine that the
+    /// table allows (ruling U11).</summary>
     /// <param name="yuan">The amount.</param>
     /// <param name="adjustment">Only 减轻 goes below the statutory minimum, and only as far as the table says.</param>
     public bool Allows(decimal yuan, AdjustmentKind adjustment)
@@ -85,7 +86,7 @@ public sealed record DiscretionResult(
                 _ => yuan >= floor && yuan < Base.Yuan,
             };
         var min = adjustment == AdjustmentKind.Mitigated ? floor : Math.Max(Base.Yuan - Table.Max * Table.LighterMost / 100m, floor);
-        // The suggestion itself is in whole yuan, and may lie half a yuan beyond.
+        // The suggestion itself is in whole yuan, and may be half a yuan outside the bounds.
         return (yuan == Final.Yuan && !NeedsCollectiveDiscussion)
             || (yuan >= min && yuan <= Math.Min(Base.Yuan + Table.Max * Table.HeavierMost / 100m, Table.Max));
     }
@@ -191,7 +192,7 @@ public static class Discretion
             : null;
     }
 
-    // The table's rule stops at the ends of the range and of the chosen row. It neither wipes a fine out nor undoes 减轻.
+    // Applies the table's rounding rule within the statutory range and the chosen row. Rounding neither reduces a fine to zero nor undoes 减轻.
     private static decimal Rounded(DiscretionTable table, decimal yuan, decimal whole, bool mitigated, FineRange? band)
     {
         if (table.Rounding?.Of(yuan) is not { } rounded)
@@ -244,7 +245,7 @@ public static class Discretion
             lines.Add($"合计{Show(sum)}%，以{Show(table.CapPercent)}%为限");
             sum = table.CapPercent;
         }
-        // A start such as a third is not exact, and would miss the minimum by a hair.
+        // A start such as a third is not exact, and without rounding would fall just below the minimum.
         var fine = Math.Round(table.Max * sum / 100m, 8);
         lines.Add($"合计{Show(sum)}%，基础罚款 = {Show(sum)}% × {Yuan(table.Max)} = {Yuan(fine)}元");
         return fine;
@@ -333,7 +334,7 @@ public static class Discretion
             AdjustmentKind.Lighter => table.LighterMost,
             _ => table.MitigatedMost,
         };
-        // Between the ends of an interval a person moves freely.
+        // Within an interval a person may adjust freely.
         var discuss = adjustment.Percent > max && (!table.GivesInterval || adjustment.Kind == AdjustmentKind.Mitigated);
         if (discuss)
         {

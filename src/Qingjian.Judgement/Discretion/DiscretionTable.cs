@@ -19,17 +19,17 @@ public sealed record DiscretionOption(string Id, string Text, decimal Percent)
 }
 
 /// <summary>The fines of one row of a table (罚款区间), in the figures of the article: yuan, or times or per cent of its base.</summary>
-/// <param name="Least">Nought where the row names none.</param>
+/// <param name="Least">Zero if the row names no minimum.</param>
 /// <param name="Most">Null where the row names none.</param>
 /// <param name="Said">As the row says it.</param>
 public sealed record FineBand(decimal Least, decimal? Most, string Said)
 {
-    /// <summary>Whether an article with this fine allows all of it.</summary>
+    /// <summary>Whether the whole band is within an article's statutory fine.</summary>
     public bool Inside(StatutoryFine fine) => (Least == 0 || Least >= (fine.Min ?? 0)) && !((Most ?? Least) > fine.Max) && !(Most < fine.Min);
 }
 
 /// <summary>What a province's sheet says of the fine that it was written for.</summary>
-/// <param name="Figures">元, 倍 or %; null where it goes by whatever the article says.</param>
+/// <param name="Figures">元, 倍 or %; null if the sheet follows whatever the article says.</param>
 /// <param name="Most">The figure by which its sum of weights is multiplied; null where it names none.</param>
 /// <param name="OfPersons">It is the column for persons.</param>
 public sealed record WrittenFor(string? Figures, decimal? Most, bool OfPersons);
@@ -43,18 +43,19 @@ public sealed record WrittenFor(string? Figures, decimal? Most, bool OfPersons);
 /// <param name="Options">Its grades.</param>
 public sealed record DiscretionFactor(string Id, string Name, string Circumstance, bool Sums, bool Required, IReadOnlyList<DiscretionOption> Options)
 {
-    /// <summary>What of a case file answers it; the first that is known counts.</summary>
+    /// <summary>The facts of a case file that determine the factor; the first known fact counts.</summary>
     public IReadOnlyList<KnownFact> Facts { get; init; } = [];
 
     /// <summary>What is chosen in place of a grade where the factor does not apply to the case (不涉及).</summary>
     public const string NotApplicable = "n/a";
 
-    /// <summary>True when the table lets a person say that it does not apply. It is then left out of sums and means, which an unknown one is not.</summary>
+    /// <summary>True when the table lets a person say that the factor does not apply. The factor is then left out of sums and means, unlike an unknown
+    /// factor.</summary>
     public bool MayNotApply { get; init; }
 
     internal DiscretionOption Mildest => Options.MinBy(option => option.Weight)!;
 
-    /// <summary>The grade under which a value of a fact falls; null when the factor does not go by that fact, or no grade begins so low.</summary>
+    /// <summary>The grade that a value of a fact falls under; null if the factor does not use that fact, or no grade begins so low.</summary>
     public DiscretionOption? GradeOf(KnownFact fact, decimal value) => Options.LastOrDefault(option => Least(option, fact) <= value);
 
     /// <summary>The least value of a fact that falls under a grade; null where the fact does not lead to it.</summary>
@@ -64,7 +65,7 @@ public sealed record DiscretionFactor(string Id, string Name, string Circumstanc
 
 /// <summary>A discretion table of a province (裁量基准), or the example.</summary>
 /// <param name="Rule">The law file.</param>
-/// <param name="ExampleOnly">True for the illustrative table: a paper must not rest on it.</param>
+/// <param name="ExampleOnly">True for the illustrative table, on which no paper may be based.</param>
 /// <param name="Model">percent_sum, weight_sum, interval, bands or expression.</param>
 /// <param name="Causes">V-codes it serves.</param>
 /// <param name="Min">Statutory minimum in yuan.</param>
@@ -90,7 +91,7 @@ public sealed record DiscretionTable(
     decimal MitigatedMost
 )
 {
-    /// <summary>Beginning of the division codes where it holds, e.g. 61; empty for the whole country.</summary>
+    /// <summary>The prefix of the division codes where the table applies, e.g. 61; empty for the whole country.</summary>
     public string Province { get; init; } = "";
 
     /// <summary>True when it serves every cause.</summary>
@@ -99,7 +100,7 @@ public sealed record DiscretionTable(
     /// <summary>water or air: only for cases of that medium; null for all.</summary>
     public string? Element { get; init; }
 
-    /// <summary>Factors and grades are those of the national reference; how they become yuan is an example all the same.</summary>
+    /// <summary>Factors and grades are those of the national reference, but their conversion to yuan is still only an example.</summary>
     public bool NationalFactors { get; init; }
 
     /// <summary>Of the model <c>expression</c>: gives the fine in yuan from the grades, LOW and HIGH.</summary>
@@ -117,7 +118,7 @@ public sealed record DiscretionTable(
     /// <summary>Set in a table that was read from a province's sheet.</summary>
     public WrittenFor? WrittenFor { get; init; }
 
-    /// <summary>It gives a range whose middle is the ordinary fine; 从重 lies above that, 从轻 below.</summary>
+    /// <summary>The table gives a range whose middle is the ordinary fine; 从重 is above the middle, 从轻 below.</summary>
     public bool GivesInterval => Model is "interval" or "bands";
 
     internal bool AddsPercents => Model is "percent_sum" or "weight_sum";
@@ -131,7 +132,7 @@ public sealed record DiscretionTable(
     /// <summary>The starting percent; a sum of weights begins at nought unless the table says otherwise.</summary>
     public decimal Start => StartPercent ?? (Model == "weight_sum" || Max == 0 ? 0 : Min / Max * 100m);
 
-    /// <summary>The table for the statutory range of one case. Ends between two fen move inwards.</summary>
+    /// <summary>The table for the statutory range of one case. The ends are rounded inwards to the fen.</summary>
     public DiscretionTable Within(FineRange range) =>
         this with
         {
@@ -141,7 +142,7 @@ public sealed record DiscretionTable(
         };
 
     /// <summary>The table for one tier of an article; rows whose fines belong to another tier are left out.</summary>
-    /// <param name="fine">Of the tier.</param>
+    /// <param name="fine">The statutory fine of the tier.</param>
     /// <param name="counted">Its base in yuan, or the number of units.</param>
     public DiscretionTable Under(StatutoryFine fine, decimal? counted)
     {
@@ -194,7 +195,7 @@ public sealed record DiscretionTable(
             NationalFactors = node.Flag("national_factors"),
             WrittenFor = node.Part("written_for") is { } aim ? new(aim.TextOr("figures"), aim.NumberOr("most"), aim.Flag("of_persons")) : null,
             Formula = node.TextOr("formula"),
-            // A published example has this field without a way; it only describes the whole yuan that every table gives.
+            // A published example has this field without <c>way</c>; there it only describes the rounding to whole yuan that every table does.
             Rounding = node.Part("rounding") is { } rounding && rounding.Has("way") ? FineRounding.Read(rounding) : null,
             LooksBackFromAct = node.Flag("looks_back_from_act"),
             Vectors = [.. node.Items("examples", required: false).Where(each => each.Has("final_fine") || each.Has("base_fine")).Select(TestVector.Read)],

@@ -20,7 +20,8 @@ internal static class FineFormula
     private static readonly LogicalExpressionParserOptions Reading = new() { FloatingPointNumberType = FloatingPointNumberType.Decimal };
 
     /// <param name="formula">As the table writes it.</param>
-    /// <param name="factors">What each factor counts, by its id in capitals. One that does not apply is null, which counts nought outside a mean.</param>
+    /// <param name="factors">The value of each factor, by its id in capitals. A factor that does not apply is null, which counts as zero outside a
+    /// mean.</param>
     /// <param name="min">The statutory minimum.</param>
     /// <param name="max">The statutory maximum.</param>
     public static Outcome<decimal> Compute(string formula, IReadOnlyDictionary<string, decimal?> factors, decimal min, decimal max)
@@ -69,7 +70,7 @@ internal static class FineFormula
             };
     }
 
-    /// <summary>The parser takes <c>^</c> for an exclusive or, which binds less than a sum; its power is <c>**</c>.</summary>
+    /// <summary>The parser treats <c>^</c> as exclusive or, which binds less tightly than a sum; its power operator is <c>**</c>.</summary>
     public static LogicalExpression Parse(string formula) =>
         LogicalExpressionParser.Parse(formula.Replace("^", "**", StringComparison.Ordinal), Reading, CultureInfo.InvariantCulture, CancellationToken.None);
 
@@ -119,7 +120,7 @@ internal static class FineFormula
             _ => throw Strange(),
         };
 
-    // A third times three is a hair less than one, and must not be rounded down to nought.
+    // A third times three is slightly less than one, and must not be rounded down to zero.
     private static decimal Settled(decimal number) => Math.Round(number, 12);
 
     private static decimal Raised(decimal number, decimal exponent) =>

@@ -2,16 +2,16 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Judgement.Discretion;
 
-/// <summary>Where an amount between two units goes.</summary>
+/// <summary>The direction in which an amount is rounded.</summary>
 public enum RoundingWay
 {
-    /// <summary>What lies below the unit is dropped.</summary>
+    /// <summary>The remainder below the unit is dropped.</summary>
     Down = 0,
 
     /// <summary>To the nearer unit, and from a half upwards.</summary>
     Nearest = 1,
 
-    /// <summary>Any rest counts as a whole unit.</summary>
+    /// <summary>Any remainder counts as a whole unit.</summary>
     Up = 2,
 }
 
@@ -42,10 +42,10 @@ public sealed record FineRounding(RoundingWay Way, int Unit)
             _ => "四舍五入到",
         } + Units.GetValueOrDefault(Unit, $"{Unit}元");
 
-    /// <summary>The rounded amount, whatever the statutory range.</summary>
+    /// <summary>The rounded amount, regardless of the statutory range.</summary>
     public decimal Of(decimal yuan)
     {
-        // A third is not exact, and an amount that misses a unit by a hair must not lose the whole unit.
+        // A third is not exact, and an amount that falls just short of a unit must not lose the whole unit.
         var units = Math.Round(yuan, 4) / Unit;
         return Unit
             * Way switch

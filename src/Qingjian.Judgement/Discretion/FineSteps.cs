@@ -12,7 +12,7 @@ internal static class FineSteps
 
     /// <summary>The amounts in yuan that a calculation passes through.</summary>
     /// <param name="Raw">As the model gives it.</param>
-    /// <param name="Fine">Held within the statutory range.</param>
+    /// <param name="Fine">Clamped to the statutory range.</param>
     /// <param name="Adjusted">After 从重, 从轻 or 减轻.</param>
     /// <param name="Final">After rounding.</param>
     internal sealed record Amounts(decimal Raw, decimal Fine, decimal Adjusted, decimal Final);
@@ -22,7 +22,7 @@ internal static class FineSteps
     /// <param name="weights">What each factor counts, by its id in capitals; null where it does not apply.</param>
     /// <param name="band">The fines of the chosen row, in a table of bands.</param>
     /// <param name="adjustment">A person's adjustment, if any.</param>
-    /// <param name="amounts">What came out.</param>
+    /// <param name="amounts">The results of the calculation.</param>
     public static List<FineStep> Of(
         DiscretionTable table,
         IReadOnlyDictionary<string, IReadOnlyList<string>> choices,
@@ -56,7 +56,7 @@ internal static class FineSteps
     /// <summary>An amount as the rows and the lines of a calculation write it.</summary>
     public static string Yuan(decimal yuan) => yuan.ToString("#,0.##", CultureInfo.InvariantCulture);
 
-    /// <summary>Six places of a percentage keep a fine of 100 million right to the yuan.</summary>
+    /// <summary>Six decimal places of a percentage keep a fine of 100 million accurate to the yuan.</summary>
     public static string Number(decimal number) => number.ToString("#,0.######", CultureInfo.InvariantCulture);
 
     private static FineStep Factor(DiscretionTable table, DiscretionFactor factor, IReadOnlyList<string> chosen, IReadOnlyDictionary<string, decimal?> weights)

@@ -11,7 +11,7 @@ internal static class FormulaText
         Power = 3,
         Single = 4;
 
-    /// <param name="formula">One that <see cref="FineFormula"/> has computed.</param>
+    /// <param name="formula">A formula that <see cref="FineFormula"/> has already computed.</param>
     /// <param name="factors">What each factor counts, by its id in capitals; null where it does not apply.</param>
     /// <param name="min">The statutory minimum.</param>
     /// <param name="max">The statutory maximum.</param>

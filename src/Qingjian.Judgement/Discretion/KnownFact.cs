@@ -3,7 +3,7 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Judgement.Discretion;
 
-/// <summary>What a case file can know as a number, so that a grade or a condition follows from it. A greater number is graver.</summary>
+/// <summary>A numeric fact of a case file from which a grade or a condition follows. A greater number is more serious.</summary>
 public enum KnownFact
 {
     /// <summary>(value − limit) ÷ limit.</summary>
@@ -30,11 +30,11 @@ public enum KnownFact
     [Label("日排水量")]
     WaterFlow,
 
-    /// <summary>The same of a sewage plant.</summary>
+    /// <summary>Waste water of the greatest day of a sewage plant, tonnes.</summary>
     [Label("污水厂日排水量")]
     PlantFlow,
 
-    /// <summary>0 put right on the spot, 1 by the re-inspection, 2 not.</summary>
+    /// <summary>0 corrected on the spot, 1 corrected by the re-inspection, 2 not corrected.</summary>
     [Label("改正情况")]
     Correction,
 
@@ -42,7 +42,7 @@ public enum KnownFact
     [Label("排污许可管理类别")]
     Permit,
 
-    /// <summary>1 pollution or ecological harm, 2 harm to life or health. That there was none is never known by itself.</summary>
+    /// <summary>1 pollution or ecological harm, 2 harm to life or health. The absence of harm is never inferred automatically.</summary>
     [Label("危害后果")]
     Harm,
 }

@@ -30,7 +30,7 @@ public enum LeniencyKind
 /// <param name="Id">Within its item.</param>
 /// <param name="Text">Chinese.</param>
 /// <param name="Proof">What usually proves it, Chinese.</param>
-/// <param name="Fact">What of the file answers it; null where only a person can.</param>
+/// <param name="Fact">The fact of the case file that decides the condition; null if only a person can decide it.</param>
 /// <param name="AtMost">The condition holds while the fact is not greater.</param>
 public sealed record LeniencyCondition(string Id, string Text, string Proof, KnownFact? Fact, decimal AtMost);
 
@@ -38,7 +38,7 @@ public sealed record LeniencyCondition(string Id, string Text, string Proof, Kno
 /// <param name="Id">The same in every version; decisions are counted by it.</param>
 /// <param name="Name">Chinese.</param>
 /// <param name="Kinds">What may follow; a person chooses among several.</param>
-/// <param name="Article">Where it stands.</param>
+/// <param name="Article">The article that contains the item.</param>
 /// <param name="Causes">V-codes it is for; empty for all.</param>
 /// <param name="Conditions">At least one.</param>
 public sealed record LeniencyItem(
@@ -50,7 +50,7 @@ public sealed record LeniencyItem(
     IReadOnlyList<LeniencyCondition> Conditions
 )
 {
-    /// <summary>By how much its 从轻 lowers the computed fine; null where the table's bound holds.</summary>
+    /// <summary>By how much its 从轻 lowers the computed fine; null if the table's bound applies.</summary>
     public FineCut? Cut { get; init; }
 
     /// <summary>True when it is for this V-code.</summary>
@@ -59,7 +59,7 @@ public sealed record LeniencyItem(
 
 /// <summary>A list of cases of no, lighter or mitigated penalty, or of no coercion.</summary>
 /// <param name="Rule">The law file.</param>
-/// <param name="Province">Beginning of the division codes where it holds, e.g. 61; empty for the whole country.</param>
+/// <param name="Province">The prefix of the division codes where the list applies, e.g. 61; empty for the whole country.</param>
 /// <param name="Items">Its items.</param>
 public sealed record LeniencyList(Rule Rule, string Province, IReadOnlyList<LeniencyItem> Items)
 {

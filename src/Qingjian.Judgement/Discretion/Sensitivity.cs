@@ -13,7 +13,7 @@ public sealed record SwayStep(string OptionId, string Text, decimal Yuan, bool C
 /// <param name="Steps">Each of its grades, in order.</param>
 public sealed record Sway(string FactorId, string Name, IReadOnlyList<SwayStep> Steps);
 
-/// <summary>What hangs on each choice.</summary>
+/// <summary>Shows how the fine depends on each choice.</summary>
 public static class Sensitivity
 {
     /// <summary>Every factor with the fine at each of its grades; grades that the table refuses to compute are left out.</summary>

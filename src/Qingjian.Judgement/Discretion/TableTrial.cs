@@ -23,7 +23,7 @@ public sealed record TestVector(FineRange? Range, IReadOnlyDictionary<string, st
         );
 }
 
-/// <summary>What a table has to show before anybody's fine rests on it.</summary>
+/// <summary>The tests that a table must pass before any fine is based on it.</summary>
 public static class TableTrial
 {
     private static readonly FineRange Usual = new(100_000, 1_000_000);
@@ -64,7 +64,7 @@ public static class TableTrial
         return null;
     }
 
-    // The same mixtures on every run, so that a table is never taken today and refused tomorrow.
+    // Picks the same mixed choices on every run, so that a table is never accepted today and refused tomorrow.
     private static DiscretionOption Pick(DiscretionFactor factor, int place, int round) =>
         round switch
         {

@@ -24,7 +24,7 @@ public enum ControlResult
     /// <summary>未执行.</summary>
     NotExecuted = 3,
 
-    /// <summary>数据不足: too little came, and what came is within what is allowed.</summary>
+    /// <summary>数据不足: too few data arrived, and those are within the allowed amount.</summary>
     Insufficient = 4,
 
     /// <summary>无基准: too few normal days before.</summary>
@@ -41,16 +41,16 @@ public sealed record ControlFinding(ControlResult Result, decimal? AllowedKwh, s
     public bool Breach => Result is ControlResult.Partly or ControlResult.NotExecuted;
 }
 
-/// <summary>Holds the electricity of production against an ordered stop or limit (停限产核查).</summary>
+/// <summary>Compares the electricity used for production with an ordered stop or limit (停限产核查).</summary>
 public static class AssessControl
 {
     /// <summary>Assesses one day.</summary>
     /// <param name="measure">Stop or limit.</param>
     /// <param name="limit">Share of the baseline that a limited plant may use, 0 to 1; ignored for a stop.</param>
     /// <param name="baseline">kWh a day; null when there is none.</param>
-    /// <param name="used">In the hours of the order on this day.</param>
+    /// <param name="used">The energy used in the hours of the order on this day.</param>
     /// <param name="hours">Hours of the day under the order, above 0, at most 24.</param>
-    /// <param name="rule">In force.</param>
+    /// <param name="rule">The rule in force.</param>
     public static ControlFinding Day(ControlMeasure measure, decimal limit, decimal? baseline, Energy used, decimal hours, ElectricityRule rule)
     {
         var silent = used is { Kwh: 0, Covered: 0 };

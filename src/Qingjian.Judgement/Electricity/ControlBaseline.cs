@@ -17,7 +17,7 @@ public sealed record ControlBaseline(decimal Kwh, IReadOnlyList<DayEnergy> Days)
     /// <summary>The baseline of an order; null when there are too few normal days.</summary>
     /// <param name="days">Days before the order, in any order.</param>
     /// <param name="first">First day of the order.</param>
-    /// <param name="controlled">Days under another order: no normal days.</param>
+    /// <param name="controlled">Days under another order, which do not count as normal days.</param>
     /// <param name="rule">In force on the first day.</param>
     public static ControlBaseline? Before(IEnumerable<DayEnergy> days, DateOnly first, IReadOnlySet<DateOnly> controlled, ElectricityRule rule)
     {
@@ -37,7 +37,7 @@ public sealed record ControlBaseline(decimal Kwh, IReadOnlyList<DayEnergy> Days)
         return normal.Count < rule.BaselineLeastDays ? null : new(decimal.Round(normal.Average(day => day.Kwh), 1), normal);
     }
 
-    /// <summary>How it was reached, Chinese.</summary>
+    /// <summary>How the baseline was calculated, in Chinese.</summary>
     public string Sentence =>
         string.Create(
             CultureInfo.InvariantCulture,

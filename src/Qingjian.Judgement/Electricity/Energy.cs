@@ -1,15 +1,15 @@
 namespace Qingjian.Judgement.Electricity;
 
 /// <summary>Electricity used in a stretch of time.</summary>
-/// <param name="Kwh">kWh, from power times the time each reading speaks for.</param>
-/// <param name="Covered">Share of the stretch for which readings speak, 0 to 1.</param>
+/// <param name="Kwh">kWh, from each reading's power times the time that it covers.</param>
+/// <param name="Covered">The share of the time that readings cover, 0 to 1.</param>
 public readonly record struct Energy(decimal Kwh, decimal Covered)
 {
     /// <summary>Energy between two instants.</summary>
-    /// <param name="readings">In order of time; one before <paramref name="from"/> may still speak for it.</param>
+    /// <param name="readings">In order of time; a reading before <paramref name="from"/> may still cover the start.</param>
     /// <param name="from">Beginning.</param>
     /// <param name="until">End, exclusive, after <paramref name="from"/>.</param>
-    /// <param name="rule">Says how long a reading speaks.</param>
+    /// <param name="rule">Defines how long a reading stays valid.</param>
     public static Energy Between(IReadOnlyList<PowerReading> readings, DateTimeOffset from, DateTimeOffset until, ElectricityRule rule)
     {
         decimal kwh = 0;

@@ -26,7 +26,7 @@ public enum LinkageFault
     Lag = 3,
 }
 
-/// <summary>A stretch out of step.</summary>
+/// <summary>A period in which treatment was out of step with production.</summary>
 /// <param name="Fault">In which way.</param>
 /// <param name="From">Beginning.</param>
 /// <param name="To">End, exclusive.</param>
@@ -39,13 +39,13 @@ public readonly record struct LinkageFinding(LinkageFault Fault, DateTimeOffset 
 /// <summary>Treatment must run before production starts, while it runs, and stop after it.</summary>
 public static class Linkage
 {
-    /// <summary>Stretches out of step, in order of time. What is not known is not held against anybody.</summary>
-    /// <param name="production">States of each production device; one that runs is production.</param>
+    /// <summary>The periods out of step, in order of time. An unknown state never counts as a fault.</summary>
+    /// <param name="production">The states of each production device; production is running if any device runs.</param>
     /// <param name="treatment">States of each treatment device.</param>
     /// <param name="relation">Which of them must run.</param>
     /// <param name="lead">How long before production treatment must run; zero for no demand.</param>
     /// <param name="lag">How long after production it must go on; zero for no demand.</param>
-    /// <param name="rule">In force.</param>
+    /// <param name="rule">The rule in force.</param>
     public static IReadOnlyList<LinkageFinding> Findings(
         IReadOnlyList<IReadOnlyList<MeterSpan>> production,
         IReadOnlyList<IReadOnlyList<MeterSpan>> treatment,
@@ -67,7 +67,7 @@ public static class Linkage
         {
             if (runs[i].State != MeterState.Running)
                 continue;
-            // A start or an end beside a gap is not known to be one.
+            // A start or an end next to a data gap is not known to be a real start or end.
             if (lead > TimeSpan.Zero && i > 0 && Stands(runs[i - 1]) && Missing(treats, runs[i].From - lead, runs[i].From) is { } late)
                 found.Add(new(LinkageFault.Lead, late.From, late.To));
             if (lag > TimeSpan.Zero && i + 1 < runs.Count && Stands(runs[i + 1]) && Missing(treats, runs[i].To, runs[i].To + lag) is { } early)
@@ -100,7 +100,7 @@ public static class Linkage
             return at[device] < spans.Count && spans[at[device]].From <= moment ? spans[at[device]].State : MeterState.Unknown;
         }
 
-        // One that runs settles "any"; without one, an unknown device could be the one that runs.
+        // One running device decides "any". If none runs, a device in an unknown state could be running.
         MeterState Most(DateTimeOffset moment)
         {
             var states = Enumerable.Range(0, devices.Count).Select(device => StateAt(device, moment)).ToList();
@@ -109,7 +109,7 @@ public static class Linkage
                 : states.Max();
         }
 
-        // One that is known not to run settles "all".
+        // One device that is known not to run decides "all".
         MeterState Least(DateTimeOffset moment)
         {
             var states = Enumerable.Range(0, devices.Count).Select(device => StateAt(device, moment)).ToList();

@@ -7,7 +7,7 @@ public enum MeterState
     [Label("运行", Tone.Good)]
     Running = 3,
 
-    /// <summary>待机: under power, not at work.</summary>
+    /// <summary>待机: powered, but not working.</summary>
     [Label("待机", Tone.Near)]
     Idle = 2,
 
@@ -15,7 +15,7 @@ public enum MeterState
     [Label("停机", Tone.Paused)]
     Off = 1,
 
-    /// <summary>无数据: no reading speaks for the time.</summary>
+    /// <summary>无数据: no reading covers the time.</summary>
     [Label("无数据")]
     Unknown = 0,
 }
@@ -51,13 +51,13 @@ public sealed record MeterThresholds(decimal RatedKw, decimal? OffShare = null, 
 /// <summary>States of a device over time.</summary>
 public static class MeterStates
 {
-    /// <summary>Spans without gaps or overlaps from <paramref name="from"/> to <paramref name="until"/>, neighbours of different states.
-    /// A change that does not last the rule's hysteresis is none.</summary>
-    /// <param name="readings">In order of time; those before <paramref name="from"/> may still speak for it.</param>
+    /// <summary>Spans without gaps or overlaps from <paramref name="from"/> to <paramref name="until"/>; adjacent spans differ in state. A change shorter than
+    /// the rule's hysteresis is ignored.</summary>
+    /// <param name="readings">In order of time; readings before <paramref name="from"/> may still cover the start.</param>
     /// <param name="thresholds">Of the device.</param>
     /// <param name="from">Beginning.</param>
     /// <param name="until">End, exclusive; not after now.</param>
-    /// <param name="rule">In force.</param>
+    /// <param name="rule">The rule in force.</param>
     public static IReadOnlyList<MeterSpan> Of(
         IReadOnlyList<PowerReading> readings,
         MeterThresholds thresholds,
@@ -86,7 +86,7 @@ public static class MeterStates
         return Settle(raw, rule.Hysteresis);
     }
 
-    // A short stretch belongs to what was before it; after a gap there is nothing before it.
+    // A short span takes the state of the preceding span, unless that is a data gap.
     private static List<MeterSpan> Settle(List<MeterSpan> raw, TimeSpan hysteresis)
     {
         var settled = new List<MeterSpan>();

@@ -5,11 +5,12 @@ namespace Qingjian.Judgement.Electricity;
 /// <summary>Power of several meters as one.</summary>
 public static class TogetherPower
 {
-    /// <summary>Production and treatment at the same moments. A moment at which any meter is silent is left out: nothing is known of it.</summary>
+    /// <summary>Production and treatment power at the same moments. A moment at which any meter has no valid reading is left out, because its power is
+    /// unknown.</summary>
     /// <param name="production">Readings of each production meter, in order of time.</param>
     /// <param name="treatment">Readings of each treatment meter, in order of time.</param>
     /// <param name="clock">Turns an instant into the Beijing clock.</param>
-    /// <param name="rule">Says how long a reading speaks.</param>
+    /// <param name="rule">Defines how long a reading stays valid.</param>
     public static IReadOnlyList<PlantPower> Of(
         IReadOnlyList<IReadOnlyList<PowerReading>> production,
         IReadOnlyList<IReadOnlyList<PowerReading>> treatment,
@@ -51,7 +52,7 @@ public static class TogetherPower
     /// <summary>Electricity of each hour in kWh, all meters together; an hour of which readings cover less than half has none.</summary>
     /// <param name="meters">Readings of each meter, in order of time.</param>
     /// <param name="clock">Turns an instant into the Beijing clock.</param>
-    /// <param name="rule">Says how long a reading speaks.</param>
+    /// <param name="rule">Defines how long a reading stays valid.</param>
     public static IReadOnlyDictionary<DateTime, decimal> Hours(
         IReadOnlyList<IReadOnlyList<PowerReading>> meters,
         Func<DateTimeOffset, DateTime> clock,

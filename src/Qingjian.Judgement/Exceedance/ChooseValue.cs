@@ -7,8 +7,8 @@ internal static class ChooseValue
 {
     /// <param name="Value">In the limit's unit; null when the hour has none for this limit.</param>
     /// <param name="Kind">avg, zs-avg or converted.</param>
-    /// <param name="Fault">Why there is none: a code.</param>
-    /// <param name="Because">Chinese.</param>
+    /// <param name="Fault">A code for why there is no value.</param>
+    /// <param name="Because">The explanation, in Chinese.</param>
     internal sealed record Result(decimal? Value, string Kind, string? Fault, string Because);
 
     internal static Result Of(HourValue hour, Limit limit, DayRules rules, Worksheet sheet)

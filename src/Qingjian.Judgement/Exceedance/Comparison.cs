@@ -2,7 +2,7 @@ using Qingjian.Judgement.Limits;
 
 namespace Qingjian.Judgement.Exceedance;
 
-/// <summary>Compares one value with the limits that apply and says what it comes to.</summary>
+/// <summary>Compares one value with the limits that apply and returns the outcome.</summary>
 internal static class Comparison
 {
     internal sealed record Result(VerdictOutcome Outcome, string Reason, decimal? Value, string? ValueKind, Limit? Limit, decimal? Multiple);
@@ -12,7 +12,7 @@ internal static class Comparison
     /// <param name="overRange">True when the value is flagged T (at least this high).</param>
     /// <param name="waterTemperature">For limits that depend on it.</param>
     /// <param name="rules">Rules of the day.</param>
-    /// <param name="sheet">Takes the lines.</param>
+    /// <param name="sheet">Collects the lines of the working.</param>
     internal static Result Of(
         ApplicableLimits applicable,
         Func<Limit, ChooseValue.Result> valueFor,

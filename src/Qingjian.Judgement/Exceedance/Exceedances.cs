@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 
 namespace Qingjian.Judgement.Exceedance;
 
-/// <summary>What several verdicts say, in as few sentences as it takes: papers name each exceeded hour, but factor and limit once.</summary>
+/// <summary>Summarises several verdicts in as few sentences as possible: papers name each exceeded hour, but the factor and limit only once.</summary>
 public static partial class Exceedances
 {
     /// <summary>Joins sentences of <see cref="Sentence"/> that differ only in time and amount; the others stay as they are.</summary>

@@ -14,10 +14,10 @@ public sealed record FlagMeaning(string Sent, string Name, char ReadAs)
     /// <summary>Stands for a flag that is none of these letters and must not be taken for one.</summary>
     public const char NoLetter = '?';
 
-    /// <summary>A longer text is a fault of the logger and no flag.</summary>
+    /// <summary>The maximum length of a flag. A longer text is a fault of the logger, not a flag.</summary>
     public const int Longest = 20;
 
-    /// <summary>The flag of the standard that it is, or that an engineer has registered it as; null while nobody knows.</summary>
+    /// <summary>The standard flag that this is, or that an engineer has mapped it to; null while unknown.</summary>
     public string? Standard { get; init; }
 
     /// <summary>The table that has that flag.</summary>
@@ -36,7 +36,7 @@ public sealed record FlagMeaning(string Sent, string Name, char ReadAs)
     /// <summary>A flag of which an earlier version stored only the first letter.</summary>
     public static FlagMeaning Cut(char first) => new($"{first}…", "只存有首字母的标记", NoLetter);
 
-    // It stands in sentences that are stored, and PostgreSQL takes no U+0000.
+    // The flag appears in stored sentences, and PostgreSQL cannot store U+0000.
     private static string Shown(string sent)
     {
         var length = sent.Take(Longest).TakeWhile(sign => !char.IsControl(sign) && !char.IsSurrogate(sign)).Count();
@@ -47,7 +47,7 @@ public sealed record FlagMeaning(string Sent, string Name, char ReadAs)
 /// <summary>The data flags of one edition of HJ 212.</summary>
 /// <param name="Rule">Its file, whose id is the year of the edition.</param>
 /// <param name="Flags">By their text; small and capital letters differ.</param>
-/// <param name="StateMinutes">How long one report of an operating state holds at most when no other follows.</param>
+/// <param name="StateMinutes">The longest time for which one report of an operating state stays valid if no other follows.</param>
 public sealed record FlagTable(Rule Rule, IReadOnlyDictionary<string, FlagMeaning> Flags, int StateMinutes)
 {
     /// <summary>Ids of the tables. Packets of 2005 are read by that of 2017.</summary>

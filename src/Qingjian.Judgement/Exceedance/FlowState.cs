@@ -16,7 +16,7 @@ public enum FlowState
 /// <summary>State of the gas beside a flow.</summary>
 /// <param name="Celsius">Temperature in °C; null when unknown.</param>
 /// <param name="Atmospheric">Atmospheric pressure in Pa.</param>
-/// <param name="Gauge">Pressure of the gas against it in Pa.</param>
+/// <param name="Gauge">Pressure of the gas relative to the atmosphere, in Pa.</param>
 /// <param name="Moisture">Moisture as a fraction of 1.</param>
 public sealed record GasState(decimal? Celsius, decimal? Atmospheric, decimal? Gauge, decimal? Moisture);
 

@@ -12,14 +12,15 @@ public enum MarkEffect
     /// <summary>Device mark: the data are invalid.</summary>
     Invalid = 3,
 
-    /// <summary>Marked as exempt in vain: its allowance is used up or its condition not met. Judged, and said so.</summary>
+    /// <summary>Marked as exempt without effect, because the allowance is used up or the condition is not met. The data are judged, and the working says
+    /// so.</summary>
     Spent = 4,
 
     /// <summary>失控时段 of the instrument: the data are invalid, and amounts are replaced by the rule for loss of control.</summary>
     OutOfControl = 5,
 }
 
-/// <summary>Marks of one kind laid over one hour.</summary>
+/// <summary>The marks of one kind that cover one hour.</summary>
 /// <param name="Name">Chinese name of the mark.</param>
 /// <param name="Effect">What it does.</param>
 /// <param name="Minutes">How many minutes of the hour it covers.</param>
@@ -31,7 +32,7 @@ public sealed record HourMark(string Name, MarkEffect Effect, int Minutes);
 /// <param name="Reason">Why, Chinese.</param>
 public sealed record ManualDecision(bool Valid, string By, string Reason);
 
-/// <summary>One hour of one factor as stored, with all that bears on whether it counts.</summary>
+/// <summary>One hour of one factor as stored, with everything that determines whether it counts.</summary>
 /// <param name="Pollutant">HJ 212-2017 code.</param>
 /// <param name="Start">Beginning of the hour, Beijing clock.</param>
 public sealed record HourValue(string Pollutant, DateTime Start)
@@ -57,7 +58,7 @@ public sealed record HourValue(string Pollutant, DateTime Start)
     /// <summary>Data flag N F M S D C T B; a missing one is read as N before it comes here.</summary>
     public char Flag { get; init; } = 'N';
 
-    /// <summary>What the logger sent and what that means, where it is more than this letter; else null.</summary>
+    /// <summary>The flag that the logger sent and its meaning, if it says more than this letter; otherwise null.</summary>
     public FlagMeaning? Meaning { get; init; }
 
     /// <summary>Why the flag leaves open whether the value counts, Chinese; null when it does not.</summary>
@@ -66,10 +67,10 @@ public sealed record HourValue(string Pollutant, DateTime Start)
     /// <summary>Minutes of the hour with valid values (a record of a p-minute interval counts p); null when the logger does not say.</summary>
     public int? ValidMinutes { get; init; }
 
-    /// <summary>The valid minutes are too few, and would be enough with those whose flag is unknown or cut.</summary>
+    /// <summary>There are too few valid minutes, but there would be enough with those whose flag is unknown or truncated.</summary>
     public bool MinutesInDoubt { get; init; }
 
-    /// <summary>The same in Chinese; null when they are not in doubt.</summary>
+    /// <summary>The doubt about the valid minutes, in Chinese; null if there is none.</summary>
     public string? MinuteDoubt => MinutesInDoubt ? "部分分钟数据的标记含义不明，有效分钟是否足够待核" : null;
 
     /// <summary>Water: discharge of the hour in m3.</summary>
@@ -84,7 +85,7 @@ public sealed record HourValue(string Pollutant, DateTime Start)
     /// <summary>Why the value is suspect (outside the physical range), Chinese; null when it is not.</summary>
     public string? Suspect { get; init; }
 
-    /// <summary>Marks laid over the hour.</summary>
+    /// <summary>The marks that cover the hour.</summary>
     public IReadOnlyList<HourMark> Marks { get; init; } = [];
 
     /// <summary>The authority's decision, when there is one.</summary>
@@ -96,7 +97,7 @@ public sealed record HourValue(string Pollutant, DateTime Start)
     /// <summary>Raw packet and revision the value came from.</summary>
     public string? Origin { get; init; }
 
-    /// <summary>Id of the kept file that the value was imported from; null for a value of a logger.</summary>
+    /// <summary>Id of the stored file from which the value was imported; null for a value from a logger.</summary>
     public string? File { get; init; }
 
     /// <summary>The value is the mean of the whole day as another system worked it out. It stands for a day of which no hour is known.</summary>

@@ -38,7 +38,7 @@ public static partial class Judge
         );
     }
 
-    /// <summary>What <see cref="Day"/> comes to, without its words.</summary>
+    /// <summary>The outcome of <see cref="Day"/>, without the working or the sentence.</summary>
     public static Brief BriefDay(DayValue day, DayRules rules)
     {
         var (come, _, _, _) = Decide(day, [.. day.Hours.OrderBy(hour => hour.Start)], "", rules, new Worksheet(rules, words: false));
@@ -114,7 +114,7 @@ public static partial class Judge
             (come, validity, because, valid.Count);
     }
 
-    // The hours behind the mean are unknown, so it cannot be converted here, and a mark on any of them takes the whole day out.
+    // Judges a day mean from another system. The hours behind it are unknown, so it cannot be converted here, and a mark on any hour excludes the whole day.
     private static (Comparison.Result Come, Validity Validity, string? Because, int? Valid) DecideGiven(
         HourValue mean,
         string name,

@@ -41,7 +41,7 @@ public static partial class Judge
         );
     }
 
-    /// <summary>What <see cref="Hour"/> comes to, without its words.</summary>
+    /// <summary>The outcome of <see cref="Hour"/>, without the working or the sentence.</summary>
     public static Brief BriefHour(HourValue hour, DayRules rules)
     {
         var (come, _, _) = Decide(hour, "", rules, new Worksheet(rules, words: false));
@@ -83,7 +83,7 @@ public static partial class Judge
         return (result, result.Outcome == VerdictOutcome.NotJudged && result.Reason != "over-range" ? Validity.Invalid : Validity.Valid, null);
     }
 
-    // pH whose mean is inside, but single values were not (ruling J2).
+    // Warns of a pH whose mean is within range although single values were not (ruling J2).
     private static Comparison.Result Extremes(HourValue hour, Comparison.Result result, Worksheet sheet)
     {
         if (sheet.Use("J2") != "average" || result.Limit is not { } limit)

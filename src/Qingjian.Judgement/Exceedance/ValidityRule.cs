@@ -37,9 +37,9 @@ public sealed record ValidityRule(
         );
 }
 
-/// <summary>All that a judgement of one outlet and day rests on.</summary>
+/// <summary>All rules on which the judgement of one outlet and day is based.</summary>
 /// <param name="Limits">The limits of the day.</param>
-/// <param name="Validity">What counts.</param>
+/// <param name="Validity">Which data count as valid.</param>
 /// <param name="Rulings">Answers where the texts leave room.</param>
 /// <param name="Factors">Names of factors; null for one the law does not name.</param>
 public sealed record DayRules(LimitSet Limits, ValidityRule Validity, Rulings Rulings, Func<string, Factor?> Factors);

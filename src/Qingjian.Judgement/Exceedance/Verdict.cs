@@ -3,14 +3,14 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Judgement.Exceedance;
 
-/// <summary>What a judgement came to.</summary>
+/// <summary>The outcome of a judgement.</summary>
 public enum VerdictOutcome
 {
     /// <summary>超标.</summary>
     [Label("超标", Tone.Bad)]
     Exceeded = 3,
 
-    /// <summary>预警: passes a value that calls for action but is no violation by itself.</summary>
+    /// <summary>预警: exceeds a value that calls for action, but is not a violation by itself.</summary>
     [Label("预警", Tone.Near)]
     Warning = 2,
 
@@ -48,24 +48,24 @@ public enum Validity
     Insufficient = 7,
 }
 
-/// <summary>What a judgement comes to, and nothing else: for judging years again.</summary>
-/// <param name="Outcome">What it came to.</param>
+/// <summary>Only the outcome of a judgement, for judging years of data again.</summary>
+/// <param name="Outcome">The outcome of the judgement.</param>
 /// <param name="Reason">Stable code, as in <see cref="Verdict.Reason"/>.</param>
 public readonly record struct Brief(VerdictOutcome Outcome, string Reason);
 
-/// <summary>A judgement of one factor in one hour or day, with all it rests on. Equal inputs and rules give equal bytes.</summary>
+/// <summary>A judgement of one factor in one hour or day, with everything on which it is based. Equal inputs and rules give equal bytes.</summary>
 /// <param name="Subject">The outlet, as the caller names it.</param>
 /// <param name="Pollutant">HJ 212-2017 code.</param>
 /// <param name="Period">Hour or day.</param>
 /// <param name="Start">Beginning of the period, Beijing clock.</param>
-/// <param name="Outcome">What it came to.</param>
+/// <param name="Outcome">The outcome of the judgement.</param>
 /// <param name="Reason">Stable code: compliant, exceeded, ultra-low, water-hour, incinerator-hour, missing, flag-C, ….</param>
 /// <param name="Validity">Whether the data counted.</param>
 /// <param name="Value">The value compared, unrounded; null when there is none.</param>
 /// <param name="ValueKind">avg, zs-avg, converted, flow-weighted, plain, min, max.</param>
 /// <param name="Unit">Unit of value and limit.</param>
 /// <param name="Limit">The limit named; null when none.</param>
-/// <param name="Multiple">超标倍数, three decimals; null for pH and when not passed.</param>
+/// <param name="Multiple">超标倍数, three decimals; null for pH and when the limit is not exceeded.</param>
 /// <param name="ValidHours">Days: valid hours counted.</param>
 /// <param name="Working">Chinese lines with numbers, in order.</param>
 /// <param name="Rulings">Codes of the rulings used.</param>

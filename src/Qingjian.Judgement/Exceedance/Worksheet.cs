@@ -5,8 +5,8 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Judgement.Exceedance;
 
-/// <summary>Collects the lines, rulings and rules of one judgement while it is made. Without words it decides the same and writes nothing,
-/// so that years can be judged again in minutes.</summary>
+/// <summary>Collects the lines, rulings and rules of one judgement while it is made. With the working turned off the decision is the same but nothing is
+/// written, so that years of data can be judged again in minutes.</summary>
 internal sealed class Worksheet(DayRules rules, bool words)
 {
     private readonly List<string> lines = [];
@@ -25,17 +25,17 @@ internal sealed class Worksheet(DayRules rules, bool words)
             lines.Add(line);
     }
 
-    /// <summary>A line that is put together only when it is wanted.</summary>
+    /// <summary>Adds an interpolated line, which is formatted only if the working is written.</summary>
     internal void Say([InterpolatedStringHandlerArgument("")] ref Text line)
     {
         if (words)
             lines.Add(line.ToStringAndClear());
     }
 
-    /// <summary>The text, or nothing when no words are wanted.</summary>
+    /// <summary>The formatted text, or an empty string if the working is not written.</summary>
     internal string Line([InterpolatedStringHandlerArgument("")] ref Text text) => words ? text.ToStringAndClear() : "";
 
-    /// <summary>Puts a text together in the invariant culture, or not at all.</summary>
+    /// <summary>Formats an interpolated string in the invariant culture, or skips formatting if the working is not written.</summary>
     [InterpolatedStringHandler]
     internal ref struct Text
     {
@@ -56,7 +56,7 @@ internal sealed class Worksheet(DayRules rules, bool words)
         internal string ToStringAndClear() => handler.ToStringAndClear();
     }
 
-    /// <summary>Names a ruling and returns its setting.</summary>
+    /// <summary>Records that a ruling was used, and returns its setting.</summary>
     internal string Use(string ruling)
     {
         if (words && !rulings.Contains(ruling))
@@ -72,7 +72,7 @@ internal sealed class Worksheet(DayRules rules, bool words)
             citations.Add(citation);
     }
 
-    // Rulings are settings of the house and are named one by one; the trust shown is that of the law used.
+    // Rulings are settings of the installation and are named one by one; the trust shown is that of the law used.
     internal Trust WeakestTrust() => citations.Max(citation => citation.Trust);
 
     internal IReadOnlyList<RuleCitation> Citations() => rulings.Count == 0 ? citations : [.. citations, RuleCitation.Of(rules.Rulings.Rule)];

@@ -8,13 +8,13 @@ namespace Qingjian.Judgement.Forms;
 /// <param name="Note">What was seen.</param>
 public sealed record FormAnswer(string ItemId, string Answer, string Note)
 {
-    // What follows is left out of the text while it is null: records without it keep their digest.
+    // The following properties are omitted from the JSON while null, so that records without them keep their digest.
 
-    /// <summary>True when the officer said of the rest of a group that he found nothing. The answer then reads 未发现问题, not 是.</summary>
+    /// <summary>True when the officer reported finding nothing for the rest of a group at once. The answer then reads 未发现问题, not 是.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public bool? Together { get; init; }
 
-    /// <summary>What the note was put together from, so that a page can change it again. Only the note counts.</summary>
+    /// <summary>The choices from which the note was composed, so that a page can edit it again. Only the note is authoritative.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public FormWording? Wording { get; init; }
 }

@@ -2,14 +2,15 @@ using System.Globalization;
 
 namespace Qingjian.Judgement.Forms;
 
-/// <summary>A condition on answers. The pages judge it in <c>web/src/ui/answers.ts</c>; <c>answers.examples.json</c> beside that file tests both.</summary>
+/// <summary>A condition on answers. The pages evaluate it in <c>web/src/ui/answers.ts</c>; <c>answers.examples.json</c> beside that file tests both
+/// implementations.</summary>
 /// <param name="AnyOf">It holds when all tests of one of these lists hold. Without any list it never holds.</param>
 public sealed record FormCondition(IReadOnlyList<IReadOnlyList<FormTest>> AnyOf)
 {
     /// <summary>The tests of all its lists.</summary>
     public IEnumerable<FormTest> Tests() => AnyOf.SelectMany(tests => tests);
 
-    /// <summary>The same with each test changed.</summary>
+    /// <summary>Returns the condition with each test transformed.</summary>
     public FormCondition With(Func<FormTest, FormTest> change) => new([.. AnyOf.Select(tests => tests.Select(change).ToList())]);
 
     internal bool Holds(Func<string, (FormQuestion? Question, string Answer)> given) => AnyOf.Any(tests => tests.All(test => test.Holds(given)));
@@ -24,7 +25,7 @@ public sealed record FormCondition(IReadOnlyList<IReadOnlyList<FormTest>> AnyOf)
 /// <param name="Other">A question whose answer takes the place of the value.</param>
 public sealed record FormTest(string Item, FormComparison Comparison, string Value, bool Negated, bool Counted, string? Other)
 {
-    /// <summary>Why it cannot be asked of that question, in Chinese; null when it can.</summary>
+    /// <summary>Why the test cannot be applied to the question, in Chinese; null if it can.</summary>
     public string? Flaw(FormQuestion of)
     {
         ArgumentNullException.ThrowIfNull(of);
@@ -80,7 +81,7 @@ public sealed record FormTest(string Item, FormComparison Comparison, string Val
 /// <summary>How an answer is compared.</summary>
 public enum FormComparison
 {
-    /// <summary>It is the value; of several choices, one is.</summary>
+    /// <summary>The answer equals the value; for several choices, one of them does.</summary>
     Equal,
 
     /// <summary>Less, or earlier.</summary>
@@ -99,7 +100,7 @@ public enum FormComparison
     Answered,
 }
 
-/// <summary>The numbers that a question takes.</summary>
+/// <summary>The numbers that a question accepts.</summary>
 /// <param name="Least">Smallest one; null for no bound.</param>
 /// <param name="Most">Largest one; null for no bound.</param>
 /// <param name="Whole">No fractions.</param>

@@ -2,7 +2,8 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Judgement.Forms;
 
-/// <summary>A form as its law file says. Whoever answers it keeps the whole of it, so that answers are read beside the questions that were asked.</summary>
+/// <summary>A form as defined in its law file. The record of the answers stores the whole form, so that the answers are read beside the questions that were
+/// asked.</summary>
 /// <param name="Id">E.g. CK-CEM.</param>
 /// <param name="Title">As printed.</param>
 /// <param name="Version">Edition in the issuer's own count.</param>
@@ -10,10 +11,8 @@ namespace Qingjian.Judgement.Forms;
 /// <param name="Items">Its questions, in the order of asking.</param>
 public sealed record FormDefinition(string Id, string Title, string Version, IReadOnlyList<string> Industries, IReadOnlyList<FormQuestion> Items)
 {
-    /// <summary>
-    /// The questions that these answers leave to be asked, each with its answer. What another answer hides is neither asked nor read. The questions of a
-    /// repeat come once for each entry, with its number in their id (<c>ph~2</c>) and in their words.
-    /// </summary>
+    /// <summary>The questions that apply given these answers, each with its answer. A question hidden by another answer is neither asked nor read. The
+    /// questions of a repeat appear once for each entry, with the entry's number in their id (<c>ph~2</c>) and in their text.</summary>
     public IReadOnlyList<(FormQuestion Question, FormAnswer? Answer)> Asked(IEnumerable<FormAnswer> answers)
     {
         var given = answers.ToDictionary(answer => answer.ItemId);

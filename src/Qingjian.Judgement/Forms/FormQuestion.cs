@@ -29,12 +29,12 @@ public sealed partial record FormQuestion(
     bool Key
 )
 {
-    /// <summary>Most entries of a repeat.</summary>
+    /// <summary>The maximum number of entries of a repeat.</summary>
     public const int MaxEntries = 50;
 
     // [Required] tells the interface document that a field is always written, even as null.
 
-    /// <summary>Unit of a number. Without one and without a range the answer names its own and may be any text.</summary>
+    /// <summary>Unit of a number. Without a unit and without a range, the answer includes its own unit and may be any text.</summary>
     [Required]
     public string? Unit { get; init; }
 
@@ -42,7 +42,7 @@ public sealed partial record FormQuestion(
     [Required]
     public IReadOnlyList<string> Choices { get; init; } = [];
 
-    /// <summary>Asked only after certain answers to one question. Other conditions stand in <see cref="AskedWhen"/>.</summary>
+    /// <summary>Asked only after certain answers to one question. Other conditions are in <see cref="AskedWhen"/>.</summary>
     [Required]
     public ShownWhen? ShownWhen { get; init; }
 
@@ -50,21 +50,21 @@ public sealed partial record FormQuestion(
     [Required]
     public string? Article { get; init; }
 
-    /// <summary>The sentences that its answers write into the record; null where question and answer stand there as they are.</summary>
+    /// <summary>The sentences that its answers write into the record; null if question and answer are recorded verbatim.</summary>
     [Required]
     public FormSentences? Says { get; init; }
 
-    /// <summary>HJ 212 code of the factor whose value it asks for, e.g. a21002; the answer is held against that factor's limit.</summary>
+    /// <summary>HJ 212 code of the factor whose value the question asks for, e.g. a21002; the answer is compared with that factor's limit.</summary>
     [Required]
     public string? Factor { get; init; }
 
-    /// <summary>Questions of <c>law/enforcement-matters</c> that it asks already; they are left out beside it. Null for none.</summary>
+    /// <summary>The questions of <c>law/enforcement-matters</c> that this question already covers, and which are therefore left out. Null for none.</summary>
     [Required]
     public IReadOnlyList<string>? SameAs { get; init; }
 
-    // What follows is left out of the text while it is null: forms without it keep their digest.
+    // The following properties are omitted from the JSON while null, so that forms without them keep their digest.
 
-    /// <summary>Asked only when this holds of earlier answers.</summary>
+    /// <summary>The question is asked only when earlier answers meet this condition.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public FormCondition? AskedWhen { get; init; }
 
@@ -72,15 +72,15 @@ public sealed partial record FormQuestion(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public FormRange? Range { get; init; }
 
-    /// <summary>What must hold of its answer.</summary>
+    /// <summary>A condition that the answer must meet.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public FormCondition? Constraint { get; init; }
 
-    /// <summary>Said of an answer outside its range or constraint.</summary>
+    /// <summary>The message for an answer outside its range or constraint.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? ConstraintMessage { get; init; }
 
-    /// <summary>An answer that is offered. It counts only once the officer has taken it.</summary>
+    /// <summary>A suggested answer. It counts only once the officer has accepted it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Default { get; init; }
 
@@ -88,7 +88,7 @@ public sealed partial record FormQuestion(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public FormCondition? FindingWhen { get; init; }
 
-    /// <summary>The repeat in each entry of which it is asked.</summary>
+    /// <summary>The repeat to which the question belongs; it is asked in each entry.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Repeat { get; init; }
 
@@ -96,7 +96,7 @@ public sealed partial record FormQuestion(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<FormFact>? Facts { get; init; }
 
-    /// <summary>When it is asked, whichever way that is written; null for always.</summary>
+    /// <summary>The condition for asking the question, in whichever form it is written; null for always.</summary>
     public FormCondition? Condition() =>
         ShownWhen is { } when
             ? new([.. when.Answers.Select(answer => new[] { new FormTest(when.Item, FormComparison.Equal, answer, false, false, null) })])
@@ -106,7 +106,7 @@ public sealed partial record FormQuestion(
     public bool IsFinding(string answer) =>
         !string.IsNullOrWhiteSpace(answer) && (FindingWhen?.Holds(_ => (this, answer.Trim())) ?? (AnswerType == AnswerType.YesNoNa && answer.Trim() == "no"));
 
-    /// <summary>What keeps the question from being asked or said, by the field of the law file, in Chinese.</summary>
+    /// <summary>The defects that prevent the question from being asked or recorded, by field of the law file, in Chinese.</summary>
     public IEnumerable<(string Field, string Message)> Flaws()
     {
         if (AnswerType == AnswerType.Choice && Choices.Count < 2)
@@ -123,7 +123,7 @@ public sealed partial record FormQuestion(
             yield return ("facts", "各种情况的简称不能重复");
     }
 
-    /// <summary>Why its answer cannot be held against the limit of its factor, in Chinese; null when it can, or names none.</summary>
+    /// <summary>Why the answer cannot be compared with the limit of its factor, in Chinese; null if it can, or if there is no factor.</summary>
     /// <param name="find">The factor of a code, or null.</param>
     public string? FactorFlaw(Func<string, Factor?> find)
     {
@@ -139,7 +139,7 @@ public sealed partial record FormQuestion(
         static string Spelt(string unit) => unit.Replace('³', '3').Replace('μ', 'u').Replace("℃", "degC", StringComparison.Ordinal).ToUpperInvariant();
     }
 
-    /// <summary>What the officer said with an answer, which is less than 是 where he gave it for a whole group.</summary>
+    /// <summary>The answer as the record states it. An answer given for a whole group reads 未发现问题, which claims less than 是.</summary>
     public string Said(FormAnswer given)
     {
         ArgumentNullException.ThrowIfNull(given);
@@ -168,7 +168,7 @@ public sealed partial record FormQuestion(
             _ => answer,
         };
 
-    /// <summary>Why a text is no answer of its kind, in Chinese; null when it is one.</summary>
+    /// <summary>Why a text is not a valid answer of this kind, in Chinese; null if it is valid.</summary>
     public string? Unreadable(string answer) =>
         AnswerType switch
         {
@@ -189,7 +189,7 @@ public sealed partial record FormQuestion(
             _ => null,
         };
 
-    /// <summary>A number as an answer is written; null for any other text.</summary>
+    /// <summary>Parses a numeric answer; null for any other text.</summary>
     public static decimal? NumberOf(string answer) =>
         decimal.TryParse(answer, NumberStyles.AllowDecimalPoint | NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? number : null;
 
@@ -224,7 +224,7 @@ public sealed partial record FormQuestion(
         }
     }
 
-    // The parser takes 24:00 for the next midnight, which the phone does not.
+    // The parser accepts 24:00 as the next midnight, but the phone does not, so it is rejected.
     private static DateTime? Clock(string answer, string format) =>
         DateTime.TryParseExact(answer, format, CultureInfo.InvariantCulture, DateTimeStyles.NoCurrentDateDefault, out var at)
         && at.ToString(format, CultureInfo.InvariantCulture) == answer
@@ -242,7 +242,7 @@ public sealed partial record FormQuestion(
     [GeneratedRegex(@"^-?[0-9]+(\.[0-9]+)?,-?[0-9]+(\.[0-9]+)?$")]
     private static partial Regex TwoNumbers();
 
-    // Only a concentration has a detection limit: 5L of anything else are litres.
+    // Only a concentration has a detection limit: for anything else, 5L means litres.
     internal Undetected? Below(string answer) => Factor is not null || Unit?.Contains("g/", StringComparison.Ordinal) == true ? Undetected.Read(answer) : null;
 
     private static DateOnly? DayOf(string answer) =>
@@ -317,7 +317,7 @@ public enum AnswerType
     /// <summary>Day and time in Beijing as yyyy-MM-ddTHH:mm.</summary>
     Moment,
 
-    /// <summary>Longitude and latitude in degrees, parted by a comma.</summary>
+    /// <summary>Longitude and latitude in degrees, separated by a comma.</summary>
     Position,
 
     /// <summary>Words to be read; it takes no answer.</summary>

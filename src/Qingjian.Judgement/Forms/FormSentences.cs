@@ -3,10 +3,10 @@ using Qingjian.Judgement.Rules;
 namespace Qingjian.Judgement.Forms;
 
 /// <summary>What the answers to a question write into the inspection record, as whole sentences.</summary>
-/// <param name="Part">Where in the record they stand. A “no” that points to a violation stands under 违法情况 instead.</param>
+/// <param name="Part">The part of the record in which they appear. A “no” that points to a violation appears under 违法情况 instead.</param>
 /// <param name="Yes">After 是. Where the question can have a finding, it is only offered to the officer.</param>
 /// <param name="No">After 否; offered in the same way.</param>
-/// <param name="Value">After any other answer, which takes the place of <c>{}</c> with its unit.</param>
+/// <param name="Value">The sentence for any other answer, which replaces <c>{}</c> together with its unit.</param>
 public sealed record FormSentences(RecordPart Part, string? Yes, string? No, string? Value)
 {
     internal IEnumerable<(string Field, string Message)> Flaws(bool yesOrNo)

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Qingjian.Judgement.Forms;
 
-/// <summary>The words of an inspection record as other papers take them over, where the party is the subject. The record itself never changes.</summary>
+/// <summary>Adapts the text of an inspection record for other papers, in which the party is the subject. The record itself never changes.</summary>
 public static partial class FoundFacts
 {
     // Earlier versions of the field app write this before the officer's words.
@@ -17,7 +17,7 @@ public static partial class FoundFacts
     [GeneratedRegex("^(?:我局)?(?:执法人员)?经?(?:现场)?检查(?:时(?:[，,]?发现)?|中?[，,]?发现)[，,：:]?")]
     private static partial Regex Lead { get; }
 
-    /// <summary>The findings without an opening such as 检查时, for a sentence that has told of the inspection itself.</summary>
+    /// <summary>The findings without an opening such as 检查时, for a sentence that has already mentioned the inspection.</summary>
     public static string WithoutLead(string text) => Lead.Replace(text, "");
 
     /// <summary>The text without the sentences that only name a question of the checklist. A text that has nothing else stays whole.</summary>
@@ -33,6 +33,6 @@ public static partial class FoundFacts
         return string.IsNullOrWhiteSpace(rest) ? text : rest;
     }
 
-    /// <summary>Whether the first sentence tells what the officers did, so that the party cannot be put before it as its subject.</summary>
+    /// <summary>Whether the first sentence describes what the officers did, so that the party cannot be put before it as its subject.</summary>
     public static bool TellOfInspecting(string facts) => Inspecting.IsMatch(facts);
 }

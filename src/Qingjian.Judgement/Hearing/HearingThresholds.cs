@@ -2,8 +2,8 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Judgement.Hearing;
 
-/// <summary>From which fine a hearing must be offered, for one area.</summary>
-/// <param name="Division">Division prefix it holds for; empty for the whole country.</param>
+/// <summary>The fines at which a hearing must be offered, for one area.</summary>
+/// <param name="Division">The division prefix to which the row applies; empty for the whole country.</param>
 /// <param name="Person">Yuan, natural persons.</param>
 /// <param name="Organisation">Yuan, legal persons and other organisations.</param>
 /// <param name="Inclusive">Whether the figure itself counts; null leaves it to ruling U7.</param>

@@ -3,20 +3,20 @@ namespace Qingjian.Judgement.Incineration;
 /// <summary>Hours of one furnace and quarter in which its monitor gave no valid data, marked and unmarked together, up to the end of a day
 /// (Order No. 10 article 12).</summary>
 /// <param name="Quarter">First day of the quarter.</param>
-/// <param name="Day">The day reckoned to.</param>
+/// <param name="Day">The last day that is counted.</param>
 /// <param name="Marked">Minutes marked as maintenance, calibration or fault of the monitor.</param>
 /// <param name="Unmarked">Minutes of hours that are missing or invalid without a mark.</param>
-/// <param name="Before">Both together at the beginning of the day.</param>
+/// <param name="Before">Marked and unmarked minutes together at the beginning of the day.</param>
 /// <param name="Allowed">The allowance in minutes.</param>
 public sealed record CemsUpkeep(DateOnly Quarter, DateOnly Day, int Marked, int Unmarked, int Before, int Allowed)
 {
-    /// <summary>Both together at the end of the day, minutes.</summary>
+    /// <summary>Marked and unmarked minutes together at the end of the day.</summary>
     public int Total => Marked + Unmarked;
 
-    /// <summary>Reckons the quarter of a day.</summary>
+    /// <summary>Counts the minutes in the quarter up to the end of a day.</summary>
     /// <param name="day">Beijing day.</param>
     /// <param name="since">First hour counted: the beginning of the quarter, or of the outlet's data when that is later.</param>
-    /// <param name="year">The marks of the furnace, reckoned to the end of the day at least.</param>
+    /// <param name="year">The marks of the furnace, evaluated at least to the end of the day.</param>
     /// <param name="valid">Whether an hour has valid data of all judged factors.</param>
     /// <param name="rule">The rule in force.</param>
     /// <returns>Null where the rule has no such allowance.</returns>

@@ -1,6 +1,6 @@
 namespace Qingjian.Judgement.Incineration;
 
-/// <summary>A mark as it stands: the later edit already in place of the earlier.</summary>
+/// <summary>The current version of a mark, with any later edit applied.</summary>
 /// <param name="Code">Code of a <see cref="FurnaceMarkKind"/>.</param>
 /// <param name="From">First minute, Beijing clock.</param>
 /// <param name="To">Minute after the last.</param>

@@ -2,7 +2,7 @@ using Qingjian.Judgement.Patterns;
 
 namespace Qingjian.Judgement.Incineration;
 
-/// <summary>What the 5-minute means of a natural day come to.</summary>
+/// <summary>The outcome of the 5-minute means of a natural day.</summary>
 public enum LowTemperatureOutcome
 {
     /// <summary>No call for action.</summary>
@@ -20,7 +20,7 @@ public enum LowTemperatureOutcome
 /// <param name="Low">Beginnings of the slots that count, in order.</param>
 /// <param name="Free">Low slots that do not count because a mark covers their beginning.</param>
 /// <param name="Missing">Slots without a value.</param>
-/// <param name="Outcome">What it comes to.</param>
+/// <param name="Outcome">The outcome of the day.</param>
 /// <param name="Because">Chinese, with numbers.</param>
 public sealed record LowTemperatureDay(DateOnly Day, IReadOnlyList<DateTime> Low, int Free, int Missing, LowTemperatureOutcome Outcome, string Because);
 
@@ -37,7 +37,7 @@ public static class FurnaceTemperature
     /// <summary>Counts the low slots of a day.</summary>
     /// <param name="day">Beijing day.</param>
     /// <param name="means">5-minute means in °C by beginning; an absent one is missing.</param>
-    /// <param name="year">The marks of the furnace, reckoned.</param>
+    /// <param name="year">The evaluated marks of the furnace.</param>
     /// <param name="rule">The rule in force.</param>
     public static LowTemperatureDay Judge(DateOnly day, IReadOnlyDictionary<DateTime, decimal> means, FurnaceYear year, IncinerationRule rule)
     {

@@ -3,13 +3,13 @@ using Qingjian.Judgement.Exceedance;
 
 namespace Qingjian.Judgement.Incineration;
 
-/// <summary>What articles 7, 11 and 12 of Order No. 10 make of a furnace and day, as verdicts beside those of its factors.</summary>
+/// <summary>The verdicts on a furnace and day under articles 7, 11 and 12 of Order No. 10, in addition to those on its factors.</summary>
 public static class FurnaceVerdict
 {
     /// <summary>Code under which the furnace temperature is judged (HJ 212-2017).</summary>
     public const string Temperature = "a01901";
 
-    /// <summary>Code under which the hours without valid data are judged: no code of the protocol, a count of ours.</summary>
+    /// <summary>The code under which the hours without valid data are judged. It is this program's own, not a code of the protocol.</summary>
     public const string Upkeep = "cems-upkeep";
 
     /// <summary>Chinese name of what is judged; null for a usual factor.</summary>
@@ -64,10 +64,10 @@ public static class FurnaceVerdict
         );
     }
 
-    /// <summary>The quarter's hours without valid data. A violation on the day on which the allowance is passed, once.</summary>
+    /// <summary>The quarter's hours without valid data. They are a violation only once, on the day on which the allowance is exceeded.</summary>
     public static Verdict Of(string subject, CemsUpkeep upkeep, IncinerationRule rule)
     {
-        // A share is reached when it is full, the allowance is passed only beyond it.
+        // A warning share is reached at equality, but the allowance is exceeded only beyond it.
         var reached = rule.QuotaWarn.Where(share => upkeep.Before < share * upkeep.Allowed && upkeep.Total >= share * upkeep.Allowed).DefaultIfEmpty(0).Max();
         var (outcome, reason) =
             upkeep.Before <= upkeep.Allowed && upkeep.Total > upkeep.Allowed ? (VerdictOutcome.Exceeded, "upkeep-beyond")

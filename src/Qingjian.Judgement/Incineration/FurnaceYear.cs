@@ -2,7 +2,7 @@ using System.Numerics;
 
 namespace Qingjian.Judgement.Incineration;
 
-/// <summary>What marks make of an hour of a furnace.</summary>
+/// <summary>The status that marks give to an hour of a furnace.</summary>
 public enum FurnaceHourKind
 {
     /// <summary>Judged.</summary>
@@ -18,20 +18,20 @@ public enum FurnaceHourKind
     LeftOut = 3,
 }
 
-/// <summary>An hour that marks touch.</summary>
+/// <summary>An hour that at least one mark overlaps.</summary>
 /// <param name="Start">Beginning, Beijing clock.</param>
-/// <param name="Kind">What it is.</param>
+/// <param name="Kind">The status of the hour.</param>
 /// <param name="Free">Minutes whose 5-minute slots do not count, one bit each.</param>
-/// <param name="Minutes">Minutes that make it what it is; of a judged hour those marked in vain.</param>
+/// <param name="Minutes">The number of minutes that give the hour its status; for a judged hour, those marked without effect.</param>
 /// <param name="Names">Chinese names of the marks that touch it.</param>
-/// <param name="Because">Chinese; null when it is judged because no mark covers enough of it.</param>
+/// <param name="Because">The explanation, in Chinese; null if the hour is judged because no mark covers enough of it.</param>
 public sealed record FurnaceHour(DateTime Start, FurnaceHourKind Kind, ulong Free, int Minutes, string Names, string? Because)
 {
-    /// <summary>Minutes that use the account of what is left out (CEMS维护), whatever makes the hour not judged.</summary>
+    /// <summary>The minutes charged to the account for left-out time (CEMS维护), whatever the reason why the hour is not judged.</summary>
     public int LeftOut { get; init; }
 }
 
-/// <summary>What of an account is used in one period.</summary>
+/// <summary>How much of an account is used in one period.</summary>
 /// <param name="Account">The account.</param>
 /// <param name="Period">First day of the period.</param>
 /// <param name="Used">Minutes within the allowance.</param>
@@ -48,7 +48,7 @@ public sealed record AccountUse(FurnaceAccount Account, DateOnly Period, int Use
 /// <param name="Accounts">Uses by account and period.</param>
 public sealed record FurnaceYear(IReadOnlyDictionary<DateTime, FurnaceHour> Hours, IReadOnlyList<AccountUse> Accounts)
 {
-    /// <summary>Reckons all hours that marks touch. Give all marks of a period from its beginning, or the accounts start too empty.</summary>
+    /// <summary>Evaluates all hours that marks overlap. Pass all marks from the beginning of a period, or the use of the accounts is understated.</summary>
     /// <param name="marks">Marks of one furnace.</param>
     /// <param name="particulate">Valid converted hourly particulate mean in mg/m3, or null, by beginning of the hour.</param>
     /// <param name="rule">The rule in force.</param>
@@ -83,7 +83,8 @@ public sealed record FurnaceYear(IReadOnlyDictionary<DateTime, FurnaceHour> Hour
                 LeftOut = BookLeftOut(Covered(mark => mark.Effect == FurnaceEffect.LeftOut) & ~taken),
             };
 
-        // Exempting accounts in the order of the law file: drying before start-up and the like never overlap, a condition is one at a time.
+        // Exempting accounts are processed in the order of the law file. Drying, start-up and the like never overlap, because only one condition applies at a
+        // time.
         ulong exempt = Covered(mark => mark is { Effect: FurnaceEffect.Exempt, Account: null }) & ~taken;
         var grants = new List<(FurnaceAccount Account, ulong Granted, ulong Marked)>();
         string? vain = null;
@@ -112,7 +113,8 @@ public sealed record FurnaceYear(IReadOnlyDictionary<DateTime, FurnaceHour> Hour
             : BitOperations.PopCount(exempt | maintenance) > rule.ExemptMinutes ? FurnaceHourKind.LeftOut
             : FurnaceHourKind.Judged;
 
-        // Only hours that are not judged use the accounts. What is marked beyond an account counts where room in it would have freed the hour.
+        // Only hours that are not judged use the accounts. Minutes marked beyond an account are counted only if room in the account would have exempted the
+        // hour.
         var freed = BitOperations.PopCount(grants.Aggregate(exempt | maintenance, (all, grant) => all | grant.Marked)) > rule.ExemptMinutes;
         foreach (var (account, granted, marked) in grants)
             Book(account, kind == FurnaceHourKind.Judged ? 0UL : granted, freed ? marked & ~granted : 0UL);

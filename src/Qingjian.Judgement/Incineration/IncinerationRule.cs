@@ -6,10 +6,10 @@ namespace Qingjian.Judgement.Incineration;
 /// <summary>What a mark of an incinerator does.</summary>
 public enum FurnaceEffect
 {
-    /// <summary>Explains only.</summary>
+    /// <summary>The mark only explains, and has no effect on judging.</summary>
     None = 0,
 
-    /// <summary>Not judged, as far as its account reaches; without an account always.</summary>
+    /// <summary>Not judged, up to the limit of its account; without an account, never judged.</summary>
     Exempt = 1,
 
     /// <summary>停运: nothing is due.</summary>
@@ -44,11 +44,11 @@ public enum AccountPeriod
 /// <param name="ParticulateThrough">Highest hourly particulate mean, mg/m3 converted, at which an hour is exempt; null for any.</param>
 public sealed record FurnaceAccount(string Code, string Name, int Minutes, AccountPeriod Period, int? EventHours, decimal? ParticulateThrough)
 {
-    /// <summary>First day of the period a moment lies in.</summary>
+    /// <summary>First day of the period that contains a moment.</summary>
     public DateOnly PeriodOf(DateTime at) => Period == AccountPeriod.Year ? new(at.Year, 1, 1) : CaptureRate.QuarterOf(at);
 }
 
-/// <summary>A mark that may be laid over a furnace or its monitor.</summary>
+/// <summary>A kind of mark that may be placed on a furnace or its monitor.</summary>
 /// <param name="Code">Stable code.</param>
 /// <param name="Name">Chinese.</param>
 /// <param name="Account">The account it uses; null for none.</param>

@@ -2,7 +2,7 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Judgement.Instruments;
 
-/// <summary>What a monitor may be off in one grade of concentration.</summary>
+/// <summary>The deviation allowed to a monitor in one grade of concentration.</summary>
 /// <param name="Factors">HJ 212-2017 codes; empty for all of the unit that no other grade names.</param>
 /// <param name="Unit">Unit of the bounds and of an absolute tolerance.</param>
 /// <param name="From">Lowest value of the manual measurement; null for no lower bound.</param>
@@ -10,7 +10,7 @@ namespace Qingjian.Judgement.Instruments;
 /// <param name="To">Highest value; null for no upper bound.</param>
 /// <param name="ToIncluded">Whether that value belongs to the grade.</param>
 /// <param name="Relative">The tolerance is a share of the manual value; else it is in the unit.</param>
-/// <param name="Tolerance">Without sign; as much is still within.</param>
+/// <param name="Tolerance">An absolute value; a deviation equal to it is still within tolerance.</param>
 /// <param name="Name">Chinese name of the figure, e.g. 相对误差.</param>
 public sealed record ComparisonGrade(
     IReadOnlyList<string> Factors,
@@ -24,7 +24,7 @@ public sealed record ComparisonGrade(
     string Name
 )
 {
-    /// <summary>Whether a manual value lies in the grade.</summary>
+    /// <summary>Whether a manual value falls within the grade.</summary>
     public bool Holds(decimal manual) =>
         (From is not { } from || (FromIncluded ? manual >= from : manual > from)) && (To is not { } to || (ToIncluded ? manual <= to : manual < to));
 }

@@ -13,7 +13,7 @@ public enum InstrumentCheckKind
     Verification = 2,
 }
 
-/// <summary>What came of a check.</summary>
+/// <summary>The result of a check.</summary>
 public enum InstrumentCheckResult
 {
     /// <summary>合格.</summary>
@@ -72,12 +72,13 @@ public sealed record InstrumentDue(InstrumentCheckKind Kind, IReadOnlyList<strin
 /// <summary>Calibration, verification and loss of control (HJ 75-2017; HJ 355-2019, HJ 356-2019) in force on a day.</summary>
 /// <param name="Rule">The law file.</param>
 /// <param name="Medium">Air or water.</param>
-/// <param name="BackToLastPassed">A failed check reaches back to the last passed one; else it begins with itself.</param>
+/// <param name="BackToLastPassed">The loss of control after a failed check reaches back to the last passed check; otherwise it begins with the failed
+/// check.</param>
 /// <param name="Limits">Bounds of figures.</param>
 /// <param name="Dues">Days between checks.</param>
 public sealed record InstrumentRule(Rule Rule, Medium Medium, bool BackToLastPassed, IReadOnlyList<InstrumentLimit> Limits, IReadOnlyList<InstrumentDue> Dues)
 {
-    /// <summary>The figures a check of a factor has to bring.</summary>
+    /// <summary>The limits of the figures that a check of a factor has to report.</summary>
     public IReadOnlyList<InstrumentLimit> LimitsOf(InstrumentCheckKind kind, string factor) =>
         Limits.Where(limit => limit.Kind == kind && limit.Factors.Contains(factor)).ToList() is { Count: > 0 } own
             ? own
@@ -90,7 +91,7 @@ public sealed record InstrumentRule(Rule Rule, Medium Medium, bool BackToLastPas
             ?? Dues.FirstOrDefault(due => due.Kind == kind && due.Factors.Count == 0)
         )?.Days;
 
-    /// <summary>What came of a check, with the gravest figure in words.</summary>
+    /// <summary>The result of a check, with its worst figure in words.</summary>
     public (InstrumentCheckResult Result, string Say) ResultOf(InstrumentCheck check)
     {
         ArgumentNullException.ThrowIfNull(check);

@@ -5,10 +5,10 @@ namespace Qingjian.Judgement.Instruments;
 /// <param name="Kind">Calibration or verification.</param>
 /// <param name="Last">When the last one was made, Beijing clock.</param>
 /// <param name="Due">Until when the next had to be made.</param>
-/// <param name="Days">Days that may lie between.</param>
+/// <param name="Days">The maximum number of days between two checks.</param>
 public sealed record MissedCheck(string Factor, InstrumentCheckKind Kind, DateTime Last, DateTime Due, int Days);
 
-/// <summary>Finds checks on instruments that were due and missed. An instrument without any record is not looked at: nothing is known of it.</summary>
+/// <summary>Finds checks on instruments that were due and missed. An instrument without any record is ignored, because nothing is known about it.</summary>
 public static class MissedChecks
 {
     /// <param name="checks">Checks of one outlet with whatever result, any order.</param>

@@ -9,12 +9,12 @@ namespace Qingjian.Judgement.Instruments;
 public sealed record OutOfControlPeriod(string Factor, DateTime From, DateTime? To, string Because, string CheckId);
 
 /// <summary>Finds the periods in which an instrument was out of control: from a check beyond the control limit, or from the day a check was due and missed, to
-/// the next passed check of the same kind. Same checks, same periods, in whatever order they were entered. An instrument without any record is not out of
-/// control: nothing is known of it.</summary>
+/// the next passed check of the same kind. The result does not depend on the order in which the checks were entered. An instrument without any record is not
+/// out of control, because nothing is known about it.</summary>
 public static class OutOfControlPeriods
 {
     /// <param name="checks">Checks of one outlet, any order.</param>
-    /// <param name="until">Up to when it is looked at, Beijing clock.</param>
+    /// <param name="until">The end of the time examined, Beijing clock.</param>
     /// <param name="rule">The rule in force.</param>
     public static IReadOnlyList<OutOfControlPeriod> Of(IEnumerable<InstrumentCheck> checks, DateTime until, InstrumentRule rule)
     {

@@ -1,20 +1,20 @@
 namespace Qingjian.Judgement.Limits;
 
-/// <summary>The limits one value is compared with, and which of them names a violation.</summary>
+/// <summary>The limits that one value is compared with, and which of them a violation cites.</summary>
 internal sealed record ApplicableLimits(IReadOnlyList<Limit> Limits)
 {
     internal BindingLimit Chosen { get; } = BindingLimit.Among(Limits);
     internal IReadOnlyList<Limit> Policies { get; } = Limits.Where(limit => !limit.IsBinding).ToArray();
     internal int Binding { get; } = Limits.Count(limit => limit.IsBinding);
 
-    /// <summary>None of them is a range: a value over the measuring range can pass it.</summary>
+    /// <summary>None of the limits has a lower bound, so a value above the measuring range can exceed them.</summary>
     internal bool HaveNoLow { get; } = Limits.All(limit => limit.Range.Low is null);
     internal bool HourIsEvidence { get; } = Limits.All(limit => limit.HourIsEvidence);
 }
 
-/// <summary>Which of several limits a violation is named by (ruling M41).</summary>
-/// <param name="Binding">The named limit; null when none binds.</param>
-/// <param name="Strictest">The strictest of all that apply, policy commitments included: it rings the bell first.</param>
+/// <summary>Which of several limits a violation cites (ruling M41).</summary>
+/// <param name="Binding">The cited limit; null if none is binding.</param>
+/// <param name="Strictest">The strictest of all applicable limits, policy commitments included, which is the first to be exceeded.</param>
 /// <param name="LaxPermit">A permit limit that is laxer than the standard and was therefore passed over.</param>
 internal sealed record BindingLimit(Limit? Binding, Limit? Strictest, Limit? LaxPermit)
 {

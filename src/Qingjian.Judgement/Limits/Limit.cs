@@ -14,11 +14,11 @@ public enum LimitAuthority
     /// <summary>排污许可证.</summary>
     Permit = 3,
 
-    /// <summary>政策承诺, e.g. ultra-low emission: passing it is a warning, never a violation by itself.</summary>
+    /// <summary>政策承诺, e.g. ultra-low emission: exceeding it is a warning, never a violation by itself.</summary>
     Policy = 4,
 }
 
-/// <summary>The time a limit is a mean of.</summary>
+/// <summary>The averaging period of a limit.</summary>
 public enum LimitPeriod
 {
     /// <summary>小时均值.</summary>
@@ -31,9 +31,9 @@ public enum LimitPeriod
     Instant = 3,
 }
 
-/// <summary>Another value of a limit that holds when the water is cold.</summary>
-/// <param name="Celsius">Water temperature up to which it holds.</param>
-/// <param name="Range">The bound then.</param>
+/// <summary>An alternative value of a limit that applies when the water is cold.</summary>
+/// <param name="Celsius">The water temperature up to which it applies.</param>
+/// <param name="Range">The bound for cold water.</param>
 /// <param name="Text">As the law file writes it.</param>
 public sealed record ColdWaterLimit(decimal Celsius, LimitRange Range, string Text);
 
@@ -54,7 +54,7 @@ public sealed record ColdWaterLimit(decimal Celsius, LimitRange Range, string Te
 /// <param name="ColdWater">Another bound for cold water.</param>
 /// <param name="Remark">Chinese remark shown beside the limit.</param>
 /// <param name="Rule">The law file; null for a permit limit.</param>
-/// <param name="Citation">What a verdict keeps.</param>
+/// <param name="Citation">The citation that a verdict stores.</param>
 public sealed record Limit(
     string Pollutant,
     LimitPeriod Period,
@@ -75,7 +75,7 @@ public sealed record Limit(
     RuleCitation Citation
 )
 {
-    /// <summary>True when passing it is a violation.</summary>
+    /// <summary>True when exceeding the limit is a violation.</summary>
     public bool IsBinding => Authority != LimitAuthority.Policy;
 
     /// <summary>For example <c>GB 18918-2002 城镇污水处理厂-一级A 表1</c>.</summary>

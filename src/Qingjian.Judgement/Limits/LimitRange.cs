@@ -19,7 +19,7 @@ public readonly record struct LimitRange(decimal? Low, decimal High)
         return read;
     }
 
-    /// <summary>True when the value lies outside; equal to an end is inside.</summary>
+    /// <summary>True when the value is outside the range; a value equal to an end is inside.</summary>
     public bool IsPassedBy(decimal value) => value > High || (Low is { } low && value < low);
 
     /// <summary>True when this bound allows less than <paramref name="other"/>.</summary>

@@ -1,6 +1,6 @@
 namespace Qingjian.Judgement.Limits;
 
-/// <summary>新建 or 现有: decides from which day a standard holds for an outlet.</summary>
+/// <summary>新建 or 现有: determines from which day a standard applies to an outlet.</summary>
 public enum SourceAge
 {
     /// <summary>新建.</summary>
@@ -22,7 +22,7 @@ public sealed record LimitSetName(string Standard, string Category, SourceAge? A
 /// <param name="Period">What it is compared with.</param>
 /// <param name="Limit">As the permit writes it: a number, or low-high for pH.</param>
 /// <param name="Unit">mg/m3, mg/L, …; empty for pH.</param>
-/// <param name="From">First day on which it holds.</param>
+/// <param name="From">The first day on which it applies.</param>
 /// <param name="Until">Last day; null while open.</param>
 /// <param name="ReferenceOxygen">基准氧含量 in percent, when the permit names one.</param>
 /// <param name="Authority">Permit, Local or Policy.</param>

@@ -5,14 +5,14 @@ namespace Qingjian.Judgement.Limits;
 /// <summary>Why a limit was left out or changed while choosing.</summary>
 public sealed record LimitNote(string Code, string Text);
 
-/// <summary>The limits that hold for one outlet on one day.</summary>
+/// <summary>The limits that apply to one outlet on one day.</summary>
 /// <param name="Day">The day of the data.</param>
 /// <param name="Medium">Waste water or waste gas.</param>
 /// <param name="Limits">All of them, policy commitments included.</param>
 /// <param name="Notes">Standards not in force, conditions not met, permit limits that cannot be read.</param>
 public sealed record LimitSet(DateOnly Day, Medium Medium, IReadOnlyList<Limit> Limits, IReadOnlyList<LimitNote> Notes)
 {
-    // Years are judged with one set: what applies to a factor is found once.
+    // Caches the applicable limits of each factor, because years of data are judged with one set.
     private readonly ConcurrentDictionary<(string Pollutant, LimitPeriod Period), ApplicableLimits> applicable = new();
 
     /// <summary>The limits automatic data of a factor are compared with: for an hour those of hours and single values, for a day those of days.</summary>
@@ -25,7 +25,7 @@ public sealed record LimitSet(DateOnly Day, Medium Medium, IReadOnlyList<Limit> 
             return new(limits.Where(limit => !limit.ManualOnly).ToArray());
         });
 
-    /// <summary>The limit that automatic data of a factor are held against, by which a violation is named; null where none binds.</summary>
+    /// <summary>The binding limit that automatic data of a factor are compared with, and that a violation cites; null if there is none.</summary>
     public Limit? Binding(string pollutant, LimitPeriod period) => Applicable(pollutant, period).Chosen.Binding;
 
     /// <summary>The limits of one factor and period.</summary>

@@ -86,7 +86,7 @@ public sealed record LimitCategory(string Name, Medium Medium, bool? ForExisting
 /// <param name="Categories">Industry categories.</param>
 public sealed record LimitStandard(Rule Rule, LimitAuthority Authority, DateOnly InForceNew, DateOnly InForceExisting, IReadOnlyList<LimitCategory> Categories)
 {
-    /// <summary>The same with the categories of a file that supplements it, but for those that it has itself.</summary>
+    /// <summary>The standard with the categories of a supplementing file added, except those that it already has.</summary>
     internal LimitStandard With(LimitStandard supplement) =>
         this with
         {

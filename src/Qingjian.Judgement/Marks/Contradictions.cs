@@ -21,19 +21,19 @@ public sealed record MarkSample(DateTime At, int Minutes)
     public bool Flagged { get; init; }
 }
 
-/// <summary>A factor with its day limit and its hours, for looking at why a mark was made.</summary>
+/// <summary>A factor with its day limit and its hours, for examining why a mark was made.</summary>
 /// <param name="Name">Chinese.</param>
 /// <param name="DayLimit">Limit of the day mean, in the unit of the hours.</param>
 /// <param name="Hours">Hour means by beginning, Beijing clock.</param>
 public sealed record MarkedFactor(string Name, decimal DayLimit, IReadOnlyDictionary<DateTime, decimal> Hours);
 
-/// <summary>A mark held against what the outlet sent (cross-checks of 5.3): clues for false marking, never verdicts.</summary>
+/// <summary>Compares a mark with the data that the outlet sent (cross-checks of 5.3). The results are clues to false marking, never verdicts.</summary>
 public static class Contradictions
 {
     /// <summary>Doubts about one mark, in the order of the checks.</summary>
     /// <param name="mark">The mark.</param>
     /// <param name="kind">Its kind.</param>
-    /// <param name="samples">Short values around it.</param>
+    /// <param name="samples">Short-interval values around the mark.</param>
     /// <param name="usualFlow">Mean flow of unmarked time before it; null when unknown.</param>
     /// <param name="factors">Factors with a day limit.</param>
     /// <param name="checks">Settings.</param>
@@ -122,7 +122,7 @@ public static class Contradictions
         }
     }
 
-    // The mean of the day so far passes the limit at the end of an hour, and within minutes a fault is said to begin.
+    // Detects a fault marked within minutes of the end of the hour at which the day's running mean exceeded the limit.
     private static MarkDoubt? Forecast(PlacedMark mark, MarkDefinition kind, MarkedFactor factor, MarkChecks checks)
     {
         if (checks.Find("fault-after-forecast") is not { } check)
@@ -146,7 +146,7 @@ public static class Contradictions
         return null;
     }
 
-    // High to the last covered hour and within the limit in the first one after: the mark ends exactly as the concentration falls.
+    // Detects a mark that ends exactly as the concentration falls: high in the last covered hour, and within the limit in the first hour after.
     private static MarkDoubt? Falls(PlacedMark mark, MarkDefinition kind, MarkedFactor factor, MarkChecks checks)
     {
         if (checks.Find("ends-as-it-falls") is not { } check)

@@ -6,7 +6,7 @@ namespace Qingjian.Judgement.Marks;
 public static class FullQuota
 {
     /// <summary>The doubt, or null when the account has room for the whole mark.</summary>
-    /// <param name="mark">The mark looked at.</param>
+    /// <param name="mark">The mark being checked.</param>
     /// <param name="without">The year of the furnace without it.</param>
     /// <param name="with">The same year with it.</param>
     /// <param name="checks">Settings.</param>

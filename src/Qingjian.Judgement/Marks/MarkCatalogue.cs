@@ -9,7 +9,7 @@ namespace Qingjian.Judgement.Marks;
 /// <param name="Name">Chinese name of the industry.</param>
 /// <param name="Standards">Emission standards by which an outlet belongs to it.</param>
 /// <param name="Incineration">Id of the incineration rule whose accounts are kept; null elsewhere.</param>
-/// <param name="TakesDeviceMarks">The general device rule is joined to it.</param>
+/// <param name="TakesDeviceMarks">The marks of the general device rule are added to it.</param>
 /// <param name="DeviceCountsAs">Device marks that count as a mark of the incineration rule.</param>
 /// <param name="DeadlineDays">Days after the day of the data until which it is marked in time.</param>
 /// <param name="DeadlineHour">Hour of that day, Beijing clock.</param>
@@ -37,13 +37,13 @@ public sealed record MarkCatalogue(
     /// <summary>The kind of a code, or null.</summary>
     public MarkDefinition? Find(string code) => Marks.FirstOrDefault(mark => mark.Code == code);
 
-    /// <summary>Until when the data of a Beijing day are marked in time, Beijing clock (notice 21 of 2022: 12:00 of the next day).</summary>
+    /// <summary>The deadline for marking the data of a Beijing day, Beijing clock (notice 21 of 2022: 12:00 of the next day).</summary>
     public DateTime DueFor(DateOnly day) => day.AddDays(DeadlineDays).ToDateTime(new TimeOnly(DeadlineHour, 0));
 
     /// <summary>Whether one condition may follow another.</summary>
     public bool Follows(string before, string after) => before == after || Find(after) is not { Level: MarkLevel.Source } kind || kind.After.Contains(before);
 
-    /// <summary>The same catalogue with the general device marks behind its own.</summary>
+    /// <summary>The catalogue with the general device marks appended to its own.</summary>
     internal MarkCatalogue With(MarkCatalogue? device) =>
         !TakesDeviceMarks || device is null
             ? this

@@ -5,7 +5,7 @@ namespace Qingjian.Judgement.Marks;
 /// <summary>One check on marks, with its settings.</summary>
 /// <param name="Code">K01…, shown to people.</param>
 /// <param name="Key">What it looks for.</param>
-/// <param name="Doubtful">True when a hit waits for a person; false when it is only pointed out.</param>
+/// <param name="Doubtful">True when a person has to review a hit; false when it is only pointed out.</param>
 /// <param name="Name">Chinese.</param>
 /// <param name="Minutes">How long data must contradict; 0 where it does not matter.</param>
 /// <param name="Threshold">Percent of oxygen, share of the usual flow, °C, hours or days, as the check needs.</param>
@@ -43,11 +43,11 @@ public sealed record MarkChecks(Rule Rule, int UsualDays, IReadOnlyList<MarkChec
         );
 }
 
-/// <summary>Something about a mark that does not fit.</summary>
+/// <summary>An inconsistency found in a mark.</summary>
 /// <param name="Code">K01….</param>
 /// <param name="Key">What was looked for.</param>
-/// <param name="Doubtful">Waits for a person.</param>
-/// <param name="At">Where, Beijing clock.</param>
+/// <param name="Doubtful">Whether a person has to review it.</param>
+/// <param name="At">The time of the inconsistency, Beijing clock.</param>
 /// <param name="Say">Chinese, with numbers.</param>
 public sealed record MarkDoubt(string Code, string Key, bool Doubtful, DateTime At, string Say)
 {

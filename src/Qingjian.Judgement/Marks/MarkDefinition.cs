@@ -4,13 +4,13 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Judgement.Marks;
 
-/// <summary>What a mark speaks of.</summary>
+/// <summary>What a mark describes.</summary>
 public enum MarkLevel
 {
     /// <summary>工况标记: the condition of a production unit. One at a time.</summary>
     Source = 1,
 
-    /// <summary>设备标记: the state of a monitor. Lies over the condition.</summary>
+    /// <summary>设备标记: the state of a monitor. It overlays the condition of the production unit.</summary>
     Device = 2,
 }
 
@@ -27,7 +27,7 @@ public sealed record MarkQuota(int Hours, AccountPeriod Period);
 /// <param name="Quota">How much of it is allowed; null for no limit.</param>
 /// <param name="EventHours">Longest single event; null for no limit.</param>
 /// <param name="EndsAtEventHours">True when what is beyond <paramref name="EventHours"/> is judged; false when it is only pointed out.</param>
-/// <param name="Factors">The only factors it can free; empty means all.</param>
+/// <param name="Factors">The only factors that it can exempt; empty means all.</param>
 /// <param name="After">Conditions it may follow; empty for device marks.</param>
 /// <param name="ProofNeeded">Refused without an attachment.</param>
 /// <param name="ReviewNeeded">Has no effect before an officer has accepted it.</param>

@@ -3,12 +3,12 @@ using Qingjian.Judgement.Exceedance;
 
 namespace Qingjian.Judgement.Marks;
 
-/// <summary>What does not fit together in the marks of one outlet, looked at without its data (notice 50 of 2019).</summary>
+/// <summary>Finds inconsistencies among the marks of one outlet, without looking at its data (notice 50 of 2019).</summary>
 public static class MarkOrder
 {
     /// <summary>Doubts about one mark among the others of its outlet. Between marks the source counts as normal.</summary>
-    /// <param name="mark">The mark looked at.</param>
-    /// <param name="others">The other marks that hold, a few days to both sides.</param>
+    /// <param name="mark">The mark being checked.</param>
+    /// <param name="others">The other marks in force, within a few days before and after.</param>
     /// <param name="catalogue">Kinds of the industry.</param>
     /// <param name="checks">Settings.</param>
     /// <param name="now">Beijing clock: what follows the mark may still be marked until the day is due. Null when nothing more will be marked.</param>
@@ -93,7 +93,7 @@ public static class MarkOrder
             yield return Skip(mark.From, was, mark.Code, catalogue, checks);
         if (after is not null && after.From == mark.To && !catalogue.Follows(mark.Code, after.Code))
             yield return Skip(mark.To, mark.Code, after.Code, catalogue, checks);
-        // A later mark that does not touch says so itself; without one the source has run normally since.
+        // A later mark after a gap reports the missing transition in its own check. Without a later mark, the source has run normally since.
         var followed = after is not null || conditions.Exists(other => other.From < mark.To && other.To > mark.To);
         if (!followed && !catalogue.Follows(mark.Code, MarkCatalogue.Normal) && !(now <= catalogue.DueFor(DateOnly.FromDateTime(mark.To))))
             yield return Skip(mark.To, mark.Code, MarkCatalogue.Normal, catalogue, checks);
@@ -106,7 +106,7 @@ public static class MarkOrder
             $"{at:M月d日HH:mm}由“{catalogue.Find(before)?.Name ?? "正常运行"}”直接变为“{catalogue.Find(after)?.Name ?? "正常运行"}”，中间缺少工况，请补充或者更正"
         );
 
-    // The same kind begun at the same clock time on several days in a row.
+    // Detects the same kind of mark beginning at the same time of day on several days in a row.
     private static MarkDoubt? Daily(PlacedMark mark, MarkDefinition kind, List<PlacedMark> others, MarkChecks checks)
     {
         if (checks.Find("same-hour-daily") is not { } check || kind.Effect is null)

@@ -1,11 +1,11 @@
 namespace Qingjian.Judgement.Marks;
 
-/// <summary>An hour of which something that was due is not there, or does not count for a reason that the logger does not give.</summary>
+/// <summary>An hour in which due data are missing, or invalid for a reason that the logger does not give.</summary>
 /// <param name="Hour">Beginning, Beijing clock.</param>
 /// <param name="Factors">Codes of the factors.</param>
 public sealed record MarkGap(DateTime Hour, IReadOnlyList<string> Factors);
 
-/// <summary>A mark as it lies over a day, for asking when it was made.</summary>
+/// <summary>A mark on a day, with the time at which it was made.</summary>
 /// <param name="Name">Chinese.</param>
 /// <param name="From">First minute, Beijing clock.</param>
 /// <param name="To">Minute after the last.</param>
@@ -23,10 +23,10 @@ public sealed record MarkTimeliness(DateOnly Day, DateTime Due, IReadOnlyList<Da
     /// <summary>Flags of the logger that are marks themselves (automatic marks of notice 21 of 2022): they say why a value does not count.</summary>
     public const string SelfMarked = "FMCDT";
 
-    /// <summary>Reckons a day. The order in which gaps and marks are given does not matter.</summary>
+    /// <summary>Evaluates a day. The order in which gaps and marks are given does not matter.</summary>
     /// <param name="day">Beijing day.</param>
     /// <param name="gaps">Hours that needed a mark.</param>
-    /// <param name="marks">Marks of the outlet that hold or wait for review.</param>
+    /// <param name="marks">Marks of the outlet that are in force or await review.</param>
     /// <param name="catalogue">Gives the time limit.</param>
     public static MarkTimeliness Of(DateOnly day, IEnumerable<MarkGap> gaps, IEnumerable<TimedMark> marks, MarkCatalogue catalogue)
     {

@@ -4,11 +4,11 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Judgement.Marks;
 
-/// <summary>What a day that was not marked in time comes to, as verdicts beside those of its factors. No violation by themselves: what is not marked in time
-/// counts as no objection to the data (notice 21 of 2022), and a plant has to mark timely (Order No. 10 article 4).</summary>
+/// <summary>The verdicts on a day that was not marked in time, in addition to those on its factors. They are not violations by themselves: failing to mark in
+/// time counts as not objecting to the data (notice 21 of 2022), and a plant has to mark promptly (Order No. 10 article 4).</summary>
 public static class MarkVerdict
 {
-    /// <summary>Code under which unmarked gaps are judged: no code of the protocol, a count of ours.</summary>
+    /// <summary>The code under which unmarked gaps are judged. It is this program's own, not a code of the protocol.</summary>
     public const string Unmarked = "unmarked-gap";
 
     /// <summary>Code under which late marks are judged.</summary>
@@ -25,7 +25,7 @@ public static class MarkVerdict
 
     /// <summary>None for a day that was marked in time.</summary>
     /// <param name="subject">The outlet.</param>
-    /// <param name="day">The day as reckoned.</param>
+    /// <param name="day">The evaluated day.</param>
     /// <param name="rule">The rule of marking in force.</param>
     public static IReadOnlyList<Verdict> Of(string subject, MarkTimeliness day, Rule rule)
     {

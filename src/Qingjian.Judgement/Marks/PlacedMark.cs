@@ -3,7 +3,7 @@ using Qingjian.Judgement.Substitution;
 
 namespace Qingjian.Judgement.Marks;
 
-/// <summary>A mark on the time line of one outlet.</summary>
+/// <summary>A mark placed on a period of time at one outlet.</summary>
 /// <param name="Id">The mark.</param>
 /// <param name="Code">Code of a <see cref="MarkDefinition"/>.</param>
 /// <param name="From">First minute, Beijing clock.</param>
@@ -17,16 +17,16 @@ public sealed record PlacedMark(string Id, string Code, DateTime From, DateTime 
     /// <summary>An officer has looked at it and accepted it.</summary>
     public bool Reviewed { get; init; }
 
-    /// <summary>The order of storing, which counts before <see cref="MadeAt"/>. Null for the mark of a logger, which is stored some time after it was
+    /// <summary>The order of storing, which takes precedence over <see cref="MadeAt"/>. Null for the mark of a logger, which is stored some time after it was
     /// made.</summary>
     public long? Position { get; init; }
 
-    /// <summary>Whether it speaks of a factor.</summary>
+    /// <summary>Whether the mark applies to a factor.</summary>
     public bool Covers(string factor) => Factors.Count == 0 || Factors.Contains(factor);
 }
 
-/// <summary>The marks of one outlet as they hold: one condition at a time, the later edit in place of the earlier, allowances and longest events
-/// cut off.</summary>
+/// <summary>The effective marks of one outlet: one condition at a time, with later edits replacing earlier ones, and cut off at allowances and maximum event
+/// lengths.</summary>
 public static class MarksInForce
 {
     /// <summary>Pieces in order of time. What a later condition covers is cut from an earlier one; device marks are left whole.
@@ -48,8 +48,8 @@ public static class MarksInForce
         return [.. pieces.OrderBy(piece => piece.From).ThenBy(piece => piece.To).ThenBy(piece => piece.Id, StringComparer.Ordinal)];
     }
 
-    /// <summary>Pieces with what is beyond an allowance or the longest event taken away, in order of time. Give all marks from the beginning of
-    /// the year, or the allowances start too full. Not for incinerators, whose accounts <see cref="FurnaceYear"/> keeps.</summary>
+    /// <summary>The pieces in order of time, without what exceeds an allowance or the maximum event length. Pass all marks from the beginning of the year, or
+    /// the remaining allowances are overstated. Not for incinerators, whose accounts <see cref="FurnaceYear"/> maintains.</summary>
     public static IReadOnlyList<PlacedMark> Granted(IReadOnlyList<PlacedMark> pieces, MarkCatalogue catalogue)
     {
         var used = new Dictionary<(string, DateOnly), TimeSpan>();

@@ -2,7 +2,7 @@ using Qingjian.Judgement.Exceedance;
 
 namespace Qingjian.Judgement.Means;
 
-/// <summary>One shorter value as a mean is worked out from it.</summary>
+/// <summary>A value of a shorter period, used as input to a mean.</summary>
 /// <param name="Value">As measured; null when missing.</param>
 /// <param name="Flag">Data flag; N and T count.</param>
 /// <param name="Converted">Converted value; null when none was sent.</param>
@@ -13,19 +13,19 @@ public sealed record ShortValue(decimal? Value, char Flag = 'N', decimal? Conver
     public bool Counts => Value is not null && Flag is 'N' or 'T';
 }
 
-/// <summary>A mean worked out by the house (计算值). It stands beside the sent one, which stays the value of record, and judges nothing.</summary>
+/// <summary>A mean computed by this program (计算值). It is shown beside the sent mean, which stays the value of record, and is not used for judging.</summary>
 /// <param name="Value">Null when nothing counts.</param>
 /// <param name="Converted">Mean of converted values; null when not all that count have one.</param>
-/// <param name="Count">What counts: instants, minutes of a gas hour, values of a water hour, hours of a day.</param>
+/// <param name="Count">Number of valid inputs: instants, minutes of a gas hour, values of a water hour, hours of a day.</param>
 /// <param name="Needed">How many are needed.</param>
-/// <param name="Flag">N, or why it is none.</param>
+/// <param name="Flag">N, or the flag that says why the mean is not normal.</param>
 /// <param name="Shown">The most frequent abnormal flag, for display (ruling M20); N when there is none.</param>
 public sealed record ComputedMean(decimal? Value, decimal? Converted, int Count, int Needed, char Flag, char Shown)
 {
     /// <summary>Enough values, and normal ones.</summary>
     public bool Valid => Value is not null && Count >= Needed && Flag is 'N' or 'T';
 
-    /// <summary>Whether a sent mean is another one: by more than a share of what was sent, and by more than one last decimal.</summary>
+    /// <summary>Whether a sent mean differs from this mean by more than a share of the sent value and by more than one last decimal.</summary>
     /// <param name="sent">As sent.</param>
     /// <param name="lastDecimal">Smallest step of the values, above 0.</param>
     /// <param name="rule">The rule in force.</param>
@@ -63,7 +63,7 @@ public static class MeanOf
         return rule.HourMinutes is { } minutes ? Mean(records, count * interval, minutes, flag, rule) : Mean(records, count, 1, flag, rule);
     }
 
-    /// <summary>Day mean from hour values; those that are not valid are left out by the caller or bear their flag.</summary>
+    /// <summary>Day mean from hour values. Invalid hours are either left out by the caller or carry their flag.</summary>
     /// <param name="hours">Hours of the day.</param>
     /// <param name="due">Hours due: 24 without the stopped ones.</param>
     /// <param name="rule">The rule in force.</param>
@@ -80,7 +80,7 @@ public static class MeanOf
         var counted = values.Where(each => each.Counts).ToList();
         if (counted.Count == 0)
             return new(null, null, count, needed, flag.Flag, flag.Shown);
-        // Without discharge of every one of them the plain mean stands (ruling J7).
+        // Unless every value has a discharge, the arithmetic mean is used (ruling J7).
         var weighted =
             rule.ByFlow && counted.TrueForAll(each => each.Discharge is not null) && counted.Sum(each => each.Discharge!.Value) > 0
                 ? Conversion.FlowWeighted(counted.Select(each => (each.Value!.Value, each.Discharge!.Value)))
@@ -93,7 +93,7 @@ public static class MeanOf
     // Normal by a share of the records due, stopped ones left out (rulings M20 for gas, M21 for water).
     private static (char Flag, char Shown) FlagOf(IReadOnlyCollection<ShortValue> records, int due, MeanRule rule)
     {
-        // Of gas a stop is shown only where nothing else is out of the ordinary.
+        // For gas, the stop flag is shown only when there is no other abnormal flag.
         var shown = records
             .Where(each => each.Flag is not ('N' or 'T'))
             .GroupBy(each => each.Flag)

@@ -47,7 +47,7 @@ public sealed record PlantBalance(DateTime From, DateTime To)
     /// <summary>Outlet ÷ inlet water.</summary>
     public decimal? WaterRatio => this is { WaterIn: { } entered and > 0, WaterOut: { } left } ? left / entered : null;
 
-    /// <summary>Something can be held against something.</summary>
+    /// <summary>Whether at least one comparison can be made.</summary>
     public bool Compares => SulfurRatio is not null || WaterRatio is not null || this is { DemandIn: not null, DemandOut: not null };
 }
 
@@ -59,7 +59,7 @@ public static class Balances
         Demand = "w01018",
         WaterFlow = "w00000";
 
-    /// <summary>P19: what the monitor says cannot follow from what went in.</summary>
+    /// <summary>P19: the monitored output does not match the plant's input.</summary>
     public static IReadOnlyList<PatternHit> Of(PlantBalance balance, PatternRule rule)
     {
         ArgumentNullException.ThrowIfNull(balance);
@@ -95,7 +95,7 @@ public static class Balances
             FindPatterns.Hit(pattern, factor, balance.From, balance.To, statistic, threshold, 0.7m, say);
     }
 
-    /// <summary>The arithmetic of P19 in Chinese, hit or not; empty where nothing can be held against anything.</summary>
+    /// <summary>The arithmetic of P19 in Chinese, hit or not; empty where nothing can be compared.</summary>
     public static string Working(PlantBalance balance, PatternRule rule)
     {
         ArgumentNullException.ThrowIfNull(balance);
@@ -155,7 +155,7 @@ public static class Balances
             return [];
         var grade = comparison?.GradeOf(factor, manual, unit);
         var relative = grade?.Relative ?? true;
-        // Nothing can be a share of nothing.
+        // A relative deviation from zero is undefined.
         if (relative && manual == 0)
             return [];
         var (off, allowed) = (relative ? Math.Abs(automatic - manual) / manual : Math.Abs(automatic - manual), grade?.Tolerance ?? pattern["tolerance"]);

@@ -2,7 +2,8 @@ using Qingjian.Judgement.Exceedance;
 
 namespace Qingjian.Judgement.Patterns;
 
-/// <summary>Patterns seen by what stands beside a value: conversion (P06), minutes (P11), an earlier value (P17), the state of the source (P22).</summary>
+/// <summary>Patterns found by comparing a value with related data: conversion (P06), minutes (P11), an earlier value (P17), the state of the source
+/// (P22).</summary>
 internal static class Beside
 {
     internal static IEnumerable<PatternHit> In(FactorSeries series, PatternRule rule)

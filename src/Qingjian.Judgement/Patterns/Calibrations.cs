@@ -1,6 +1,7 @@
 namespace Qingjian.Judgement.Patterns;
 
-/// <summary>Abuse of calibration (P10): too much of a month, above all when the limit is near, too long, or with another level behind it.</summary>
+/// <summary>Abuse of calibration (P10): it takes too much of a month, occurs mainly near the limit, lasts too long, or is followed by a different
+/// level.</summary>
 internal static class Calibrations
 {
     internal static IEnumerable<PatternHit> In(FactorSeries series, PatternRule rule)
@@ -35,7 +36,7 @@ internal static class Calibrations
         }
     }
 
-    // The hour before stands for the forecast: P(C/M | it was near the limit) against P(C/M).
+    // The previous hour serves as the forecast: compares P(C/M | previous hour near the limit) with P(C/M).
     private static IEnumerable<PatternHit> NearTheLimit(FactorSeries series, Pattern pattern)
     {
         if (series.Limit is not { } limit || limit <= 0 || series.Hours.Count < pattern.Count("hours"))

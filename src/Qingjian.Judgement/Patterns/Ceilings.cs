@@ -48,13 +48,13 @@ internal static class Ceilings
     {
         var (top, step) = (course.Values[first], course.Resolution());
         var before = course.Between(0, first).ToArray();
-        // A floor is no ceiling, and neither is a value that merely stands still between higher ones.
+        // It is not a ceiling if the value is the floor of the series, or merely stays constant between higher values.
         if (!(top > Robust.Quantile(before, 0.1) + step) || (piled == last + 1 - first && !IsPeak(course, first, last)))
             return 0;
         var close = 0;
         foreach (var value in course.Between(first, last + 1))
             close += value < top && value >= top - 2.001 * step ? 1 : 0;
-        // A ceiling that has stood for weeks must not make itself usual.
+        // Removes the top value from the history, so that a ceiling lasting for weeks does not count as usual.
         before.AsSpan().Replace(top, double.NaN);
         return Repeats.Rarity(before, top, 0, piled - 1 - close);
     }

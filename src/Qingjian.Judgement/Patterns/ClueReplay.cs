@@ -18,7 +18,7 @@ public enum ClueFate
     Added,
 }
 
-/// <summary>A hit as it is kept.</summary>
+/// <summary>A stored hit.</summary>
 /// <param name="Code">Its check.</param>
 /// <param name="Score">0 to 1.</param>
 /// <param name="FoundAt">When it was first found.</param>
@@ -41,11 +41,11 @@ public sealed record PastHit(string Code, decimal Score, DateTimeOffset FoundAt,
     /// <inheritdoc cref="PatternHit.Doubt"/>
     public HitDoubt? Doubt { get; init; }
 
-    /// <summary>The moments at which it was found and, day by day, grew.</summary>
+    /// <summary>The moment when the hit was found, and each later day on which it grew.</summary>
     internal IEnumerable<DateTimeOffset> Moments() =>
         Enumerable.Range(0, 1 + Math.Max(0, (int)Math.Ceiling((To - FoundAt).TotalDays))).Select(days => FoundAt.AddDays(days));
 
-    /// <summary>As far as it had grown at a moment.</summary>
+    /// <summary>The hit as far as it had grown at a given moment.</summary>
     internal PatternHit At(DateTimeOffset at)
     {
         var to = To < at ? To : at;
@@ -66,7 +66,7 @@ public sealed record PastHit(string Code, decimal Score, DateTimeOffset FoundAt,
 /// <param name="Fate">What becomes of it.</param>
 public sealed record ReplayedClue(DateTimeOffset At, decimal Score, IEnumerable<string> Codes, ClueFate Fate);
 
-/// <summary>The hits of one outlet, weighed again. It looks for no hit anew: only weights and the threshold of a clue can differ.</summary>
+/// <summary>Re-scores the stored hits of one outlet. It does not search for hits again: only the weights and the clue threshold can differ.</summary>
 public sealed class ClueReplay
 {
     private readonly List<(DateTimeOffset At, List<PatternHit> Hits, bool OnlyGrown)> moments = [];
@@ -74,8 +74,8 @@ public sealed class ClueReplay
     private readonly DateTimeOffset since;
     private readonly DateTimeOffset until;
 
-    /// <param name="hits">Those that counted at some time of the stretch, or within the days of a score after it.</param>
-    /// <param name="told">When clues were raised; those just outside the stretch hold others back.</param>
+    /// <param name="hits">Hits that counted at some time in the period, or within the score days after it.</param>
+    /// <param name="told">When clues were raised; those just outside the period suppress others.</param>
     /// <param name="since">Beginning of the stretch.</param>
     /// <param name="until">Its end, exclusive.</param>
     /// <param name="scoreDays">Days for which a hit counts after its window.</param>
@@ -92,7 +92,7 @@ public sealed class ClueReplay
         }
     }
 
-    /// <summary>The clues of the stretch by the weights of a rule, for any score from which a clue is raised.</summary>
+    /// <summary>Returns a function that gives the clues of the period for any clue threshold, using the weights of a rule.</summary>
     public Func<decimal, IReadOnlyList<ReplayedClue>> WeighedBy(PatternRule rule)
     {
         var weighed = moments
@@ -102,7 +102,8 @@ public sealed class ClueReplay
                 moment => ScoreMatters.Of(moment.Hits, BeijingTime.ClockOf(moment.At), rule).Where(matter => matter.MayBeClue).ToList()
             );
         var scored = weighed.OrderBy(moment => moment.Key).Select(moment => Added(moment.Key, moment.Value.FirstOrDefault())).ToList();
-        // A clue is raised as its score passes the threshold. A higher one would often have raised it some days later: it is not lost.
+        // A clue is raised when its score passes the threshold. A higher threshold would often have raised it some days later, and then it does not count as
+        // lost.
         var peaks = told.FindAll(Within)
             .ConvertAll(at => scored.Where(each => each.At >= at && each.At < at.AddDays(rule.ScoreDays)).MaxBy(each => each.Score)! with { At = at });
         return clueFrom =>

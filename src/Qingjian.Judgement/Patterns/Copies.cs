@@ -39,7 +39,7 @@ internal static class Copies
         }
     }
 
-    /// <summary>A copied stretch shows in every factor, each with ends of its own. Hits of several factors that touch are one.</summary>
+    /// <summary>A copied stretch shows in every factor, each with its own start and end. Touching hits of several factors are merged into one.</summary>
     internal static IEnumerable<PatternHit> ByStretch(List<PatternHit> hits) =>
         FindPatterns
             .Joined(hits.Select(hit => hit with { Factor = "" }))

@@ -10,7 +10,7 @@ internal sealed record Course(FactorSeries Series, DateTime First, double[] Valu
         Velocity = "a01011",
         WaterTemperature = "w01010";
 
-    /// <summary>The factors of an outlet over the same hours, by code. An analysis that is carried on stands in its first hour alone.</summary>
+    /// <summary>The factors of an outlet over the same hours, ordered by code. An analysis that is carried forward appears only in its first hour.</summary>
     internal static List<Course> Of(IReadOnlyList<FactorSeries> factors, PatternRule? rule = null, HashSet<DateTime>? stopped = null)
     {
         var some = factors.Where(series => series.Hours.Count > 0).OrderBy(series => series.Factor, StringComparer.Ordinal).ToList();
@@ -50,26 +50,26 @@ internal sealed record Course(FactorSeries Series, DateTime First, double[] Valu
     internal string Factor => Series.Factor;
     internal bool IsJudged => !IsCondition(Factor);
 
-    /// <summary>Its days, from that of a moment on.</summary>
+    /// <summary>The days of the series, starting with the day of a given moment.</summary>
     internal IEnumerable<DateTime> Days(DateTime from)
     {
         for (var day = from > First ? from.Date : First; At(day) < Values.Length; day = day.AddDays(1))
             yield return day;
     }
 
-    /// <summary>Place of the hour that holds a moment; may lie outside.</summary>
+    /// <summary>Index of the hour that contains a moment; may be out of range.</summary>
     internal int At(DateTime moment) => (int)Math.Floor((moment - First).TotalHours);
 
     internal DateTime Hour(int at) => First.AddHours(at);
 
-    /// <summary>The values of some hours, as far as there are such hours.</summary>
+    /// <summary>The values of a range of hours, clamped to the series.</summary>
     internal ReadOnlySpan<double> Between(int from, int until)
     {
         from = Math.Clamp(from, 0, Values.Length);
         return Values.AsSpan(from, Math.Clamp(until, from, Values.Length) - from);
     }
 
-    /// <summary>As it was known when a day ended, with so many days before that one.</summary>
+    /// <summary>The series as known at the end of a day, with the given number of earlier days.</summary>
     internal Course Until(DateTime day, int days)
     {
         var from = Math.Max(0, At(day.AddDays(-days)));

@@ -155,7 +155,7 @@ internal static class DataFaults
         if (check is null)
             yield break;
         var (from, last, count, worst) = (-1, -1, 0, (Seen?)null);
-        // Of the history only a stretch that reaches into the hours looked at matters.
+        // Earlier hours matter only if their stretch reaches into the hours being examined.
         var first = FindPatterns.Place(series, since);
         while (first > 0 && (!series.Hours[first - 1].Received || look(check, series.Hours[first - 1]) is not null))
             first--;

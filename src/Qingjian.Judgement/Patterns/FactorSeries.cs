@@ -1,6 +1,6 @@
 namespace Qingjian.Judgement.Patterns;
 
-/// <summary>One hour of one factor with what stood beside it.</summary>
+/// <summary>One hour of one factor with its related data.</summary>
 /// <param name="Start">Beginning, Beijing clock.</param>
 /// <param name="Value">The value that is compared with a limit, in its unit; null when missing, invalid or stopped.</param>
 public sealed record SeriesHour(DateTime Start, decimal? Value)
@@ -29,7 +29,7 @@ public sealed record SeriesHour(DateTime Start, decimal? Value)
     /// <summary>Mean of the valid minute values of the hour.</summary>
     public decimal? MinuteMean { get; init; }
 
-    /// <summary>Valid minutes behind it.</summary>
+    /// <summary>Number of valid minutes in the minute mean.</summary>
     public int Minutes { get; init; }
 
     /// <summary>The value before a re-sent one took its place; null when there was none.</summary>
@@ -38,7 +38,7 @@ public sealed record SeriesHour(DateTime Start, decimal? Value)
     /// <summary>Something came for the hour, whatever it was.</summary>
     public bool Received { get; init; } = true;
 
-    /// <summary>What is missing of the hour, its value or its minutes, was to be sent in an outage of the platform.</summary>
+    /// <summary>The missing data of the hour, its value or its minutes, was due during an outage of the platform.</summary>
     public bool Excused { get; init; }
 
     /// <summary>Least value within the hour, as sent with the measured mean.</summary>
@@ -74,7 +74,7 @@ public sealed record SeriesHour(DateTime Start, decimal? Value)
     /// <summary>Electricity of the treatment or its fan in kWh.</summary>
     public decimal? Power { get; init; }
 
-    /// <summary>Sampling time of the analysis as sent: hours that share one hold one analysis, carried on. Null where the logger tells none.</summary>
+    /// <summary>Sampling time of the analysis as sent: hours with the same time hold one analysis, carried forward. Null where the logger sends none.</summary>
     public string? Sample { get; init; }
 }
 
@@ -95,7 +95,7 @@ public sealed record FactorSeries(string Factor, Medium Medium, decimal? Limit, 
     /// <summary>Day means as the logger sent them (2031), in the kind of value that is judged.</summary>
     public IReadOnlyDictionary<DateOnly, decimal> Days { get; init; } = new Dictionary<DateOnly, decimal>();
 
-    /// <summary>测量检出限 as the logger told it (i13009), in the unit of the values; null when it did not.</summary>
+    /// <summary>测量检出限 as the logger reported it (i13009), in the unit of the values; null when it did not.</summary>
     public decimal? DetectionLimit { get; init; }
 
     /// <summary>True when minute values are expected: they exist for the stretch.</summary>

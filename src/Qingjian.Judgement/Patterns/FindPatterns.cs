@@ -57,7 +57,7 @@ public static class FindPatterns
 
     private const string Refill = "D02";
 
-    // A line that came back fills many gaps of all factors in one go: one thing happened, and the latest of the values tells how bad it was.
+    // A restored connection fills many gaps of all factors at once: that is one incident, and the most delayed value shows how bad it was.
     private static List<PatternHit> Refilled(List<PatternHit> late)
     {
         if (late.Count < 2)
@@ -75,7 +75,7 @@ public static class FindPatterns
         ];
     }
 
-    /// <summary>Hits of one check and factor that touch are one, as grave as the gravest of them.</summary>
+    /// <summary>Merges touching hits of the same check and factor into one hit with the highest of their scores.</summary>
     public static List<PatternHit> Joined(IEnumerable<PatternHit> hits)
     {
         var joined = new List<PatternHit>();
@@ -87,7 +87,7 @@ public static class FindPatterns
         return joined;
     }
 
-    /// <summary>Place of the first hour from a moment on.</summary>
+    /// <summary>Index of the first hour at or after a moment.</summary>
     internal static int Place(FactorSeries series, DateTime from)
     {
         var at = series.Hours.Count;

@@ -11,8 +11,8 @@ internal static class Level
     internal static IEnumerable<PatternHit> In(Course course, DateTime from, PatternRule rule)
     {
         var series = course.Series;
-        // Temperature, pressure and moisture of the gas may stand still or lie below zero by nature. A version that asks what is usual for a factor can look at
-        // the other factors without a limit too.
+        // Temperature, pressure and moisture of the gas may naturally be constant or negative. A rule version that compares a factor with its history can also
+        // check the other factors that have no limit.
         var asksPast = rule.Patterns["P02"].Numbers.ContainsKey("rarity");
         var looked =
             series.Limit is not null
@@ -53,7 +53,8 @@ internal static class Level
         if (series.Factor == Acidity)
         {
             var frozen = rule.Patterns["P20"];
-            // A coarse probe or a well buffered water stands again and again, as does water that does not flow. That stays a question, with a low score.
+            // A coarse probe, well buffered water or water that does not flow gives constant values again and again. Such a hit is still reported, with a low
+            // score.
             var usual = frozen.Numbers.GetValueOrDefault("usual_times", decimal.MaxValue);
             bool Stood(int from, int count) =>
                 rule is { Learning.WithoutStops: true } && series.Hours.Skip(from).Take(count).Count(hour => hour.Discharge <= 0m) > count / 2;
@@ -91,7 +92,7 @@ internal static class Level
                 );
     }
 
-    /// <summary>Whether a value says no more than "next to nothing": at the detection limit, or, where that is not told, of one or two last decimals.</summary>
+    /// <summary>Whether a value is practically zero: at most the detection limit or, where that is unknown, two last decimals.</summary>
     internal static bool AtDetectionLimit(decimal value, decimal? limit, decimal lastDecimal) => value <= (limit ?? 2m * lastDecimal);
 
     // The source runs when one of its signs says so; without any sign it is taken to run.

@@ -17,10 +17,10 @@ public sealed record KnownWork(DateTime From, DateTime To)
     /// <summary>Factors whose devices were worked on; empty for all.</summary>
     public IReadOnlyCollection<string> Factors { get; init; } = [];
 
-    /// <summary>Serial number that was registered with the replacement; null when none was told.</summary>
+    /// <summary>Serial number that was registered with the replacement; null when none was given.</summary>
     public string? Serial { get; init; }
 
-    /// <summary>Whether it explains that a device told another value than before.</summary>
+    /// <summary>Whether this work explains the change of a device parameter.</summary>
     internal bool Explains(DeviceParameter before, DeviceParameter now) =>
         From <= now.At
         && To > before.At
@@ -28,8 +28,8 @@ public sealed record KnownWork(DateTime From, DateTime To)
         && (now.Code != "SN" || Serial is null || string.Equals(Serial, now.Value, StringComparison.OrdinalIgnoreCase));
 }
 
-/// <summary>Patterns in what loggers tell of themselves: changed parameters (P15), another serial number (P16), a door before a drop (P18), links cut
-/// near the limit (P24).</summary>
+/// <summary>Patterns in what loggers report about themselves: changed parameters (P15), another serial number (P16), a door opened before a drop (P18), links
+/// cut near the limit (P24).</summary>
 public static class LoggerEvents
 {
     /// <summary>P15 and P16: parameters that changed although nobody is known to have worked there.</summary>
@@ -68,7 +68,7 @@ public static class LoggerEvents
         if (rule.Find("P15") is not { } pattern)
             return null;
         var (was, set) = (Number(before.Value), Number(now.Value));
-        // A slope moves a little at each calibration; only a large step is told. A range is grave when it falls near the limit.
+        // A slope moves a little at each calibration, so only a large step is reported. A range is serious when it is lowered to near the limit.
         if (now.Code == "i13008" && was is { } slope and not 0 && set is { } next)
         {
             var step = Math.Abs(next - slope) / Math.Abs(slope);

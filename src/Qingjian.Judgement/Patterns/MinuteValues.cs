@@ -63,7 +63,7 @@ public static class MinuteValues
         }
     }
 
-    // A stretch begins and ends with values that came; the greatest of them is told. Zero and what is not zero are never one stretch.
+    // A stretch begins and ends with received values, and is returned with its greatest value. Zero and non-zero values are never in the same stretch.
     private static IEnumerable<(DateTime From, DateTime To, decimal Most)> Flat(MinuteSeries series)
     {
         for (var from = 0; from < series.Minutes.Count; )

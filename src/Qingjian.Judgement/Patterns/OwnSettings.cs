@@ -12,7 +12,8 @@ public static class OwnSettings
     /// <summary>A tuning and a shipped version may begin on the same day.</summary>
     internal static bool IsTuning(Rule rule) => rule is { Kind: "patterns", Issuer: Issuer };
 
-    /// <summary>Each version as it applies: the latest shipped one of its first day, with the changes of the latest tuning.</summary>
+    /// <summary>Replaces each version with the one that applies: the latest shipped version in force on its first day, with the changes of the latest
+    /// tuning.</summary>
     internal static void Carry(List<PatternRule> versions)
     {
         var read = versions.OrderBy(version => version.Rule.InForceFrom).ToLookup(version => IsTuning(version.Rule));
@@ -34,7 +35,7 @@ public static class OwnSettings
         var budget = own.Scoring?.DefaultBudget == copied.Scoring?.DefaultBudget ? null : own.Scoring?.DefaultBudget;
         return shipped with
         {
-            // A threshold that followed from a budget follows from it again, by the new table.
+            // A threshold that was derived from a budget is derived from it again, using the new table.
             ClueFrom = own.ClueFrom == copied.WithBudget(budget).ClueFrom ? shipped.WithBudget(budget).ClueFrom : own.ClueFrom,
             Scoring = shipped.Scoring is { } scoring ? scoring with { DefaultBudget = budget ?? scoring.DefaultBudget } : null,
             Patterns = shipped.Patterns.Values.ToDictionary(

@@ -4,7 +4,7 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Judgement.Patterns;
 
-/// <summary>How heavy a finding weighs.</summary>
+/// <summary>How serious a finding is.</summary>
 public enum Severity
 {
     /// <summary>致命: the data cannot be used.</summary>
@@ -44,10 +44,10 @@ public sealed record Pattern(string Code, string Name, Severity Severity, decima
     /// <summary>Where the check comes from: standard, article or notice.</summary>
     public string Source { get; init; } = "";
 
-    /// <summary>How it looks, Chinese; empty in versions that do not say.</summary>
+    /// <summary>How the check works, in Chinese; empty in versions that do not say.</summary>
     public string Method { get; init; } = "";
 
-    /// <summary>What else than dishonesty leads to a hit, Chinese.</summary>
+    /// <summary>Innocent causes of a hit, in Chinese.</summary>
     public IReadOnlyList<string> Innocent { get; init; } = [];
 
     /// <summary>A threshold.</summary>
@@ -95,7 +95,7 @@ public sealed record PatternRule(Rule Rule, decimal ClueFrom, IReadOnlyDictionar
     /// <summary>Days whose hits count together for the score of a point.</summary>
     public int ScoreDays { get; init; } = 7;
 
-    /// <summary>Days for which a clue of a point stands before another one is made.</summary>
+    /// <summary>Days after a clue of a point during which no further clue is raised.</summary>
     public int ClueAgainDays { get; init; } = 30;
 
     /// <summary>The version without the bureau's own settings; null where it has none.</summary>
@@ -180,9 +180,9 @@ public sealed record PatternRule(Rule Rule, decimal ClueFrom, IReadOnlyDictionar
 /// <param name="From">First hour, Beijing clock.</param>
 /// <param name="To">Hour after the last.</param>
 /// <param name="Statistic">What was measured.</param>
-/// <param name="Threshold">What it was held against.</param>
+/// <param name="Threshold">The value that the statistic was compared with.</param>
 /// <param name="Score">0 to 1.</param>
-/// <param name="Say">Chinese, with numbers.</param>
+/// <param name="Say">Description of the hit in Chinese, with numbers.</param>
 public sealed record PatternHit(string Code, string Factor, DateTime From, DateTime To, decimal Statistic, decimal Threshold, decimal Score, string Say)
 {
     /// <summary>True when the values lie lower than they should, false when higher; null where the check or the factor knows no better side.</summary>

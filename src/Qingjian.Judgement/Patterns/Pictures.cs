@@ -11,20 +11,20 @@ public sealed record PicturePoint(DateTime At, decimal? Value, decimal? Low = nu
 /// <param name="Points">In order of time.</param>
 public sealed record PictureLine(string Name, bool Reckoned, IReadOnlyList<PicturePoint> Points);
 
-/// <summary>What a model saw.</summary>
+/// <summary>A chart of the data behind a model's hit.</summary>
 /// <param name="Title">Chinese.</param>
 /// <param name="Note">How to read it, Chinese.</param>
 /// <param name="Lines">The measured one first.</param>
 public sealed record Picture(string Title, string Note, IReadOnlyList<PictureLine> Lines)
 {
-    /// <summary>When somebody was there, and who.</summary>
+    /// <summary>When a visit took place, and who made it.</summary>
     public (DateTime From, DateTime To, string Label)? Visit { get; init; }
 
-    /// <summary>Codes of the factors that it was held against, the closest first.</summary>
+    /// <summary>Codes of the factors that the hit's factor was compared with, the most closely correlated first.</summary>
     public IReadOnlyList<string> Peers { get; init; } = [];
 }
 
-/// <summary>Draws a hit by reckoning again what its model reckoned.</summary>
+/// <summary>Draws a hit by repeating the calculation of its model.</summary>
 public static class Pictures
 {
     /// <summary>Days of a long hit that are drawn.</summary>
@@ -50,7 +50,7 @@ public static class Pictures
         var (first, last) = (Math.Max(0, from - room), Math.Min(course.Values.Length, Math.Min(until + Day, from + MaxDays * Day)));
         var measured = Measured(course, first, last);
 
-        // Each day by what was known when it ended, as it was judged.
+        // Each day is calculated from the data known at its end, as when it was judged.
         PictureLine ByDays(string name, Func<Habit, List<Habit>, Func<int, PicturePoint>> model) =>
             new(
                 name,
@@ -68,7 +68,7 @@ public static class Pictures
 
         PictureLine Expected() => ByDays("应有走势", (habit, all) => Plain(habit, new Relation(habit, all).Hourly));
 
-        // Those of the last day of the hit that is drawn.
+        // The peer factors on the last drawn day of the hit.
         List<string> Peers()
         {
             var habits = Habit.Of(courses, course.Hour(Math.Min(until, last) - 1).Date, rule.Learning!);
@@ -79,7 +79,7 @@ public static class Pictures
         {
             case "P29":
                 var band = ByDays("预测值", (habit, all) => Band(habit, new Forecast(habit, all).Value, pattern["band"], pattern["band"]));
-                // What is forecast from the outlier itself only repeats it.
+                // Hides the forecasts within the hit, which are based on the outlier and only repeat it.
                 var sound = band.Points.Select(point => point.At > hit.From && point.At < hit.To ? new(point.At, null) : point);
                 return new("实测值与预测区间", "虚线是按此前各小时和同时的其他因子作出的预测，色带是预测区间", [measured, band with { Points = [.. sound] }]);
             case "P30":

@@ -1,12 +1,12 @@
 namespace Qingjian.Judgement.Patterns;
 
-/// <summary>How usual it is for a factor to say the same twice. Coarse instruments and values near their floor do so for days.</summary>
+/// <summary>How usual it is for a factor to repeat a value. Coarse instruments and values near their floor do so for days.</summary>
 internal static class Repeats
 {
     private const int Neighbours = 100,
         Teaching = 3;
 
-    // Hours that the past weighs against the run itself.
+    // The weight of the history against the run itself, in hours.
     private const double Firmness = 20;
 
     /// <summary>Orders of magnitude by which so many repeats at a level are less likely than none, judged by the hours before that lay nearest to it.</summary>
@@ -16,7 +16,7 @@ internal static class Repeats
     /// <param name="repeats">How often it was repeated.</param>
     internal static double Rarity(ReadOnlySpan<double> before, double level, double width, int repeats)
     {
-        // Of a run only the beginning teaches, or one frozen day would excuse the next.
+        // Only the beginning of a run is learnt from; otherwise one frozen day would excuse the next.
         var fresh = before.ToArray();
         for (var (at, run) = (1, 0); at < before.Length; at++)
             if ((run = before[at] == before[at - 1] ? run + 1 : 0) >= Teaching)

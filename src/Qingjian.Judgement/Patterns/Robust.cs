@@ -9,7 +9,7 @@ internal static class Robust
     private const int Rounds = 3,
         OnStack = 2400;
 
-    /// <summary>The value below which a share of them lie; NaN of none.</summary>
+    /// <summary>The value below which the given share of the values lie; NaN if there are no values.</summary>
     internal static double Quantile(ReadOnlySpan<double> values, double share)
     {
         var known = values.Length <= OnStack ? stackalloc double[values.Length] : new double[values.Length];
@@ -22,11 +22,11 @@ internal static class Robust
 
     internal static double Median(ReadOnlySpan<double> values) => Quantile(values, 0.5);
 
-    /// <summary>Median of some hours, as far as there are such hours.</summary>
+    /// <summary>Median of a range of hours, clamped to the array.</summary>
     internal static double Median(double[] values, int from, int until) =>
         Median(values.AsSpan(Math.Clamp(from, 0, values.Length)..Math.Clamp(until, 0, values.Length)));
 
-    /// <summary>The distance from a centre within which a share of them lie.</summary>
+    /// <summary>The distance from a centre within which the given share of the values lie.</summary>
     internal static double Within(ReadOnlySpan<double> values, double share, double centre = 0)
     {
         var distances = values.Length <= OnStack ? stackalloc double[values.Length] : new double[values.Length];
@@ -76,7 +76,7 @@ internal static class Robust
     }
 
     /// <summary>Regression with a constant, learnt from the first hours by reweighted least squares with Cauchy weights (Holland and Welsch 1977).</summary>
-    /// <returns>A coefficient for each column, and what the regression says of every hour.</returns>
+    /// <returns>A coefficient for each column, and the fitted value of every hour.</returns>
     internal static (double[] Slopes, double[] Fitted) Regress(double[] target, double[][] columns, int learn, int rounds = Rounds)
     {
         var size = columns.Length + 1;
@@ -122,10 +122,10 @@ internal static class Robust
     /// <summary>Minus the logarithm of the density of Student's law with five degrees of freedom, but for a constant: real errors have long tails.</summary>
     internal static double Surprise(double z) => 3 * Math.Log(1 + z * z / 5);
 
-    /// <summary>A statistic as findings keep it.</summary>
+    /// <summary>Rounds and clamps a statistic for storage in a finding.</summary>
     internal static decimal Kept(double value) => double.IsNaN(value) ? 0m : Math.Round(Math.Clamp(value, -1e15, 1e15).ToDecimal(), 4);
 
-    // Gauss on the upper half of the normal equations. A column that says nothing new gets no coefficient.
+    // Gaussian elimination on the upper half of the normal equations. A column that adds no information gets no coefficient.
     private static double[] Solve(double[] sums, int size)
     {
         var (wide, slopes, own) = (size + 1, new double[size], new double[size]);

@@ -18,14 +18,14 @@ internal static class RoomTemperature
         foreach (var at in water.Days(from).Select(water.At))
         {
             var (day, before) = (water.Between(at, at + Day).ToArray(), water.Between(at - UsualDays * Day, at).ToArray());
-            // Water that stands takes the temperature of its surroundings by itself; the course has no values for those hours.
+            // Standing water takes the ambient temperature naturally; the course has no values for those hours.
             if (Robust.Known(day) < Day * 3 / 4 || Robust.Known(before) < MinHours)
                 continue;
             var (low, high, usual) = (Robust.Quantile(day, 0), Robust.Quantile(day, 1), Robust.Median(before));
             var apart = Math.Max(low - usual, usual - high);
             if (low < (double)pattern["room_low"] || high > (double)pattern["room_high"] || high - low > (double)pattern["room_range"])
                 continue;
-            // The seasons take weeks for what a bottle does in hours.
+            // A seasonal change takes weeks, whereas moving the probe into a bottle causes a jump within hours.
             bool Jumped(int hour) => Math.Abs(Robust.Median(water.Values, hour, hour + Day) - Robust.Median(water.Values, hour - Day, hour)) >= (double)needed;
             if (apart >= (double)needed && Enumerable.Range(0, UsualDays + 1).Any(back => Jumped(at - back * Day / 2)))
                 yield return water.Hit(

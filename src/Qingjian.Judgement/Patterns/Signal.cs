@@ -1,9 +1,9 @@
 namespace Qingjian.Judgement.Patterns;
 
-/// <summary>One quantity of an outlet by its hours, whether it came as a factor or stands beside the values of others.</summary>
+/// <summary>The hourly values of one quantity of an outlet, whether it was sent as a factor or attached to the values of other factors.</summary>
 internal sealed class Signal(Dictionary<DateTime, double> values)
 {
-    /// <summary>None where the outlet has no such value.</summary>
+    /// <summary>Returns one signal, or none if the outlet has no such values.</summary>
     internal static IEnumerable<Signal> Of(IReadOnlyList<FactorSeries> factors, string? factor, Func<SeriesHour, decimal?>? beside = null)
     {
         var values = new Dictionary<DateTime, double>();

@@ -1,6 +1,6 @@
 namespace Qingjian.Judgement.Patterns;
 
-/// <summary>Patterns of how values lie: too even (P03), jumps (P04), pinned under the limit (P05), last digits (P14).</summary>
+/// <summary>Patterns in the distribution of values: too even (P03), jumps (P04), pinned under the limit (P05), last digits (P14).</summary>
 internal static class Spread
 {
     internal static IEnumerable<PatternHit> In(Course course, DateTime from, PatternRule rule) =>
@@ -13,7 +13,7 @@ internal static class Spread
     private static IEnumerable<PatternHit> TooEven(FactorSeries series, DateTime from, Pattern pattern)
     {
         var window = pattern.Count("window");
-        // Only days that can be held against a judged one are reckoned, each once.
+        // Only the days that can be compared with a judged day are calculated, each once.
         var days = (
             from hour in series.Hours.Skip(FindPatterns.Place(series, @from.Date.AddDays(-(double)pattern["days"])))
             where hour.Value is not null
@@ -92,7 +92,7 @@ internal static class Spread
             {
                 Falls = value < median,
             };
-            // The hours of one event are one hit, as grave as the gravest of them.
+            // The hours of one event are merged into one hit with the highest of their scores.
             if (open is not null && open.To != hit.From)
                 yield return open;
             open =
@@ -187,8 +187,8 @@ internal static class Spread
         var values = series.Hours.Where(hour => hour.Measured is not null).ToList();
         if (values.Count < pattern.Count("values") || series.LastDecimal <= 0)
             yield break;
-        // Instruments round in their own ways. Where the version asks for it, only digits that were even and are no longer count.
-        // A value that stands is counted once.
+        // Instruments round in their own ways. Where the rule version asks for it, digits count only if they were evenly distributed earlier and no longer are.
+        // A repeated value is counted once.
         if (pattern.Numbers.TryGetValue("earlier_values", out var earlier))
         {
             values = [.. values.Where((hour, at) => at == 0 || hour.Measured != values[at - 1].Measured)];

@@ -18,7 +18,7 @@ internal static class Standstill
         return [.. plain, .. rule.Beside is { } beside ? Idle(factors, (double)beside.IdleShare, (double)air, rule.Learning.Days) : []];
     }
 
-    /// <summary>What tells the load of a source: its flow, and the velocity in its stack.</summary>
+    /// <summary>The signals that show the load of a source: its flow, and the velocity in its stack.</summary>
     internal static List<Signal> Loads(IReadOnlyList<FactorSeries> factors) =>
         [.. Signal.Of(factors, Course.WaterFlow), .. Signal.Of(factors, Course.GasFlow), .. Signal.Of(factors, Course.Velocity, hour => hour.Velocity)];
 

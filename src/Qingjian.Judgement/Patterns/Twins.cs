@@ -7,7 +7,7 @@ namespace Qingjian.Judgement.Patterns;
 /// <param name="Values">One for each hour.</param>
 public sealed record Curve(string OutletId, string Factor, DateTime First, ReadOnlyMemory<double> Values)
 {
-    /// <summary>Of those factors that are judged.</summary>
+    /// <summary>The curves of the judged factors of an outlet.</summary>
     public static IReadOnlyList<Curve> Of(string outletId, IReadOnlyList<FactorSeries> factors) =>
         [.. Course.Of(factors).Where(course => course.IsJudged).Select(course => new Curve(outletId, course.Factor, course.First, course.Values))];
 
@@ -40,7 +40,7 @@ public static class Twins
             select twin,
         ];
 
-    /// <summary>What is said of one.</summary>
+    /// <summary>Builds the hit that describes a twin.</summary>
     /// <param name="twin">The day.</param>
     /// <param name="firm">Name of the maintenance firm.</param>
     /// <param name="plant">What the other plant is called.</param>
@@ -93,7 +93,7 @@ public static class Twins
         return ticks;
     }
 
-    // One great leap in common, as at a power cut, makes any two days correlate; ranks do not heed it (Spearman 1904).
+    // One large common jump, as at a power cut, makes any two days correlate; rank correlation is insensitive to it (Spearman 1904).
     private static bool AgreeInRank(double[] one, double[] other, Pattern pattern)
     {
         var both = one.Zip(other).Where(pair => double.IsFinite(pair.First + pair.Second)).ToList();

@@ -2,8 +2,8 @@ using Qingjian.Judgement.Patterns.Scoring;
 
 namespace Qingjian.Judgement.Patterns;
 
-/// <summary>A level that changes when somebody comes: while officers inspect (P25), or after maintenance (P27). The change is held against the changes between
-/// the same hours of the days before, so that a plant which starts work at nine is not blamed for an inspection at nine.</summary>
+/// <summary>A level that changes with a visit: while officers inspect (P25), or after maintenance (P27). The change is compared with the changes between the
+/// same hours of earlier days, so that a plant which starts work at nine is not blamed for an inspection at nine.</summary>
 public static class Visits
 {
     /// <summary>Code of the jump at an inspection.</summary>
@@ -31,7 +31,7 @@ public static class Visits
             where course.IsJudged
             from visit in inspections
             where visit.From >= @from.AddDays(-pattern.Count("late_days"))
-            // The hour of the arrival counts as what most of it was.
+            // The hour of arrival belongs to the visit only if most of that hour does.
             let start = course.At(visit.From.AddMinutes(30))
             let hours = Math.Clamp(visit.To is { } left ? course.At(left.AddMinutes(30)) - start : 0, 2, pattern.Count("hours"))
             let hit = Changed(course, start, start, start + hours, pattern, $"{visit.From:M月d日H时m分}开始现场检查，检查期间")
@@ -66,7 +66,7 @@ public static class Visits
         ];
     }
 
-    /// <summary>The level of so many hours before a visit, and that of the hours which are held against it.</summary>
+    /// <summary>The level of the given number of hours before a visit, and the level of the hours compared with them.</summary>
     internal static (double Before, double After) Levels(Course course, int came, int from, int until, int hours) =>
         (Level(course, came - hours, came), Level(course, from, until));
 

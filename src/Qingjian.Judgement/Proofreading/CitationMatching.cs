@@ -7,7 +7,8 @@ internal static class CitationMatching
 {
     public static bool SameArticle(this Citation one, Citation other) => one.Law == other.Law && one.Article == other.Article;
 
-    /// <summary>Neither names a paragraph or an item that the other contradicts. An item without a paragraph is taken to lie in the first.</summary>
+    /// <summary>Whether two citations name the same article and do not contradict each other in paragraph or item. An item without a paragraph is taken to be
+    /// in the first.</summary>
     public static bool Agrees(this Citation one, Citation other) =>
         one.SameArticle(other) && Alike(ParagraphOf(one), ParagraphOf(other)) && Alike(one.Item, other.Item);
 

@@ -14,13 +14,13 @@ public sealed record CitedPlaces(int Start, int End, string Law, IReadOnlyList<C
 /// <param name="By">The article that says so, where that is known.</param>
 public sealed record Repeal(DateOnly From, Citation? By);
 
-/// <summary>What the check of a paper asks of the statutes whose words are at hand.</summary>
+/// <summary>Access to the loaded statute texts, as needed to check a paper.</summary>
 public interface IStatuteShelf
 {
-    /// <summary>The laws that a text in half-width signs cites, in their order.</summary>
+    /// <summary>The laws that a text cites, in their order. The text must use half-width punctuation.</summary>
     IReadOnlyList<CitedPlaces> CitedIn(string text);
 
-    /// <summary>The words of a place on a day; null where they are not at hand.</summary>
+    /// <summary>The wording of a provision on a day; null where it is not loaded.</summary>
     string? Words(Citation place, DateOnly day);
 
     /// <summary>Whether the law has this place on a day; null where the texts at hand cannot tell.</summary>

@@ -25,7 +25,7 @@ public enum AnswerToNotice
     [Label("已经陈述申辩或者听证")]
     Stated,
 
-    /// <summary>It gave up its rights in so many words.</summary>
+    /// <summary>The party expressly waived its rights.</summary>
     [Label("明确放弃")]
     Waived,
 }
@@ -75,7 +75,7 @@ public sealed record PaperReading(CheckedKind Kind)
     /// <summary>The day on which a decision says that the party was told.</summary>
     public DateOnly? ToldOn { get; init; }
 
-    /// <summary>The day below the paper.</summary>
+    /// <summary>The date at the foot of the paper.</summary>
     public DateOnly? SignedOn { get; init; }
 
     /// <summary>At least one, which may be empty.</summary>
@@ -87,7 +87,7 @@ public sealed record PaperReading(CheckedKind Kind)
     /// <summary>The fines that the operative part lists before their sum, where they were not read with their violations.</summary>
     public IReadOnlyList<decimal> Parts { get; init; } = [];
 
-    /// <summary>The kinds beside the fine, of <see cref="FurtherPenalty.Known"/>.</summary>
+    /// <summary>The kinds of penalty besides the fine, from <see cref="FurtherPenalty.Known"/>.</summary>
     public IReadOnlyList<string> Others { get; init; } = [];
 
     /// <summary>The unlawful gains that are confiscated, in yuan; the largest amount where several are named.</summary>
@@ -108,13 +108,13 @@ public sealed record PaperReading(CheckedKind Kind)
     /// <summary>The time that a notice gives for a statement, as <see cref="ToldPeriod"/> writes it.</summary>
     public string? StateWithin { get; init; }
 
-    /// <summary>The same for asking for a hearing.</summary>
+    /// <summary>The time that a notice gives for requesting a hearing.</summary>
     public string? HearingWithin { get; init; }
 
     /// <summary>The time that a decision gives for paying.</summary>
     public string? PayWithin { get; init; }
 
-    /// <summary>The same for applying for review.</summary>
+    /// <summary>The time that a decision gives for applying for review.</summary>
     public string? ReviewWithin { get; init; }
 
     /// <summary>The body to which that application goes.</summary>

@@ -28,14 +28,14 @@ public sealed record TextGap(int At, string What);
 
 /// <summary>An article on which a finding rests.</summary>
 /// <param name="Article">Its name in Chinese.</param>
-/// <param name="Words">Those that matter; null where the law is not loaded.</param>
+/// <param name="Words">The relevant wording; null where the law is not loaded.</param>
 public sealed record QuotedArticle(string Article, string? Words);
 
 /// <summary>One day of a count of working days.</summary>
 /// <param name="Day">The day.</param>
 /// <param name="Count">Which working day it is; null for the day of the service and for a day off.</param>
 /// <param name="Note">What happened on it, or why it does not count.</param>
-/// <param name="Wrong">The decision was made on it.</param>
+/// <param name="Wrong">Whether the decision was made on this day.</param>
 public sealed record DayInCount(DateOnly Day, int? Count, string Note, bool Wrong);
 
 /// <summary>One thing that is wrong or doubtful in a paper.</summary>
@@ -45,7 +45,7 @@ public sealed record DayInCount(DateOnly Day, int? Count, string Note, bool Wron
 /// <param name="Says">Why, and what would be right.</param>
 public sealed record PaperFinding(string Code, FindingGrade Grade, string Title, string Says)
 {
-    /// <summary>The words that it is about.</summary>
+    /// <summary>The passages that the finding concerns.</summary>
     public IReadOnlyList<TextStretch> Marks { get; init; } = [];
 
     /// <summary>Set where it is about something that is missing.</summary>
@@ -54,7 +54,7 @@ public sealed record PaperFinding(string Code, FindingGrade Grade, string Title,
     /// <summary>The law that says so.</summary>
     public IReadOnlyList<QuotedArticle> Quotes { get; init; } = [];
 
-    /// <summary>The days, where it rests on a count of them.</summary>
+    /// <summary>The counted days, where the finding is based on a count of days.</summary>
     public IReadOnlyList<DayInCount> Days { get; init; } = [];
 }
 

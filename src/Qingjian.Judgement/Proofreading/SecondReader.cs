@@ -3,7 +3,7 @@ using Qingjian.Judgement.Proofreading.Reading;
 
 namespace Qingjian.Judgement.Proofreading;
 
-/// <summary>文书核查: reads a notice or a decision from its text, and holds what it says against the rules that the bureau's own cases obey.</summary>
+/// <summary>文书核查: reads a notice or a decision from its text, and checks it against the rules that the bureau's own cases obey.</summary>
 /// <param name="book">The law files.</param>
 /// <param name="shelf">The words of the statutes.</param>
 public sealed class SecondReader(Rulebook book, IStatuteShelf shelf)
@@ -27,7 +27,7 @@ public sealed class SecondReader(Rulebook book, IStatuteShelf shelf)
     /// <param name="text">Its text.</param>
     /// <param name="reading">As <see cref="Read"/> gave it, or as a person corrected it.</param>
     /// <param name="division">Code of the area, for local rules.</param>
-    /// <param name="today">Stands for the day of a draft that bears none.</param>
+    /// <param name="today">Used as the date of an undated draft.</param>
     public PaperReport Check(string text, PaperReading reading, string division, DateOnly today)
     {
         var proof = new Proof(new PaperScan(new FlatText(text), reading.Kind, shelf), reading, book, shelf, division, today);
@@ -50,7 +50,7 @@ public sealed class SecondReader(Rulebook book, IStatuteShelf shelf)
             ? ChargeReader.Written(all)
             : null;
 
-    /// <summary>The last day that some facts give the act, where their words rule out that it ended on another day; else null.</summary>
+    /// <summary>The last day that the facts give for the act, if their wording rules out that it ended on the given day; else null.</summary>
     public static DateOnly? ToldEnd(string facts, DateOnly ended) => new DayReader(new FlatText($"{DayReader.Spelled(facts).TrimEnd()}。")).Against(ended);
 
     /// <summary>The text with stars in the middle of each identity number. Every character keeps its position.</summary>

@@ -3,7 +3,7 @@ using Qingjian.Judgement.Deadlines;
 
 namespace Qingjian.Judgement.Proofreading;
 
-/// <summary>A length of time as a paper tells it.</summary>
+/// <summary>A period as a paper states it.</summary>
 /// <param name="Count">How many.</param>
 /// <param name="Unit">Days or months.</param>
 /// <param name="Working">The paper says 工作日.</param>
@@ -27,7 +27,7 @@ public sealed partial record ToldPeriod(int Count, DeadlineUnit Unit, bool Worki
             : new((int)count, DeadlineUnit.Day, unit.Contains("工作", StringComparison.Ordinal));
     }
 
-    /// <summary>Whether it is the time of the law. A law that counts working days writes 五日 for them, and a paper may do the same.</summary>
+    /// <summary>Whether this is the statutory period. A law that counts working days writes 五日 for them, and a paper may do the same.</summary>
     public bool Is(DeadlineRule rule) => Count == rule.Limit && Unit == rule.Unit && (!Working || rule.Calendar == DeadlineCalendar.Working);
 
     /// <summary>For example 60日, 6个月, 5个工作日.</summary>

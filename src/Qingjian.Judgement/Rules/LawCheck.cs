@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Qingjian.Judgement.Rules;
 
-/// <summary>A check of the shipped law (<c>law/trust</c>). Published files never change, so it says anew how far they can be trusted.</summary>
+/// <summary>A check of the shipped law (<c>law/trust</c>). Published files never change, so a check restates how far they can be trusted.</summary>
 /// <param name="Day">On which it was made.</param>
 /// <param name="UpTo">Changes of the law after this day were not seen.</param>
 /// <param name="Scope">What was compared with what, Chinese.</param>
@@ -16,7 +16,7 @@ public sealed record LawCheck(DateOnly Day, DateOnly UpTo, string Scope, IReadOn
 
     private sealed record Finding(IReadOnlyList<string> Paths, Trust? Trust, bool IsSetting, string? Issuer, string? Origin, string? Note, string Why);
 
-    /// <summary>The checks among some files, the oldest first. Faults are told when the files are read with the others.</summary>
+    /// <summary>Reads the checks among the files, the oldest first. Their faults are reported later, when they are read with the other files.</summary>
     internal static List<LawCheck> Among(IEnumerable<LawFile> files) =>
         [.. files.Where(file => file.Path.StartsWith(Folder, StringComparison.Ordinal)).Select(Of).OfType<LawCheck>().OrderBy(check => check.Day)];
 
@@ -38,7 +38,7 @@ public sealed record LawCheck(DateOnly Day, DateOnly UpTo, string Scope, IReadOn
             ],
         };
 
-    /// <summary>The head of a file with what this check found of it.</summary>
+    /// <summary>The header of a file, updated with this check's findings.</summary>
     internal Rule On(Rule rule) =>
         Findings
             .Where(finding => finding.Paths.Contains(rule.Path))

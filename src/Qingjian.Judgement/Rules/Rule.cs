@@ -1,6 +1,6 @@
 namespace Qingjian.Judgement.Rules;
 
-/// <summary>The head of one law file: who issued it, where it stands, when it holds, how far it is trusted.</summary>
+/// <summary>The header of one law file: its issuer, its source, when it is in force and how far it is trusted.</summary>
 /// <param name="Kind">limits, validity, deadlines, calendar, …</param>
 /// <param name="Id">What the versions of one rule have in common, e.g. <c>GB 18918-2002</c>.</param>
 /// <param name="Title">Chinese title.</param>
@@ -36,26 +36,26 @@ public sealed record Rule(
     /// <summary>The trust that the file itself states. Verdicts keep this, so that a later check changes no digest.</summary>
     public Trust Written { get; init; } = Trust;
 
-    /// <summary>It is a setting or an example, for which there is no text.</summary>
+    /// <summary>Whether the rule is a setting or an example, which has no legal text.</summary>
     public bool Setting { get; init; }
 
     /// <summary>What a later check found, with its day, in Chinese; null where there was none.</summary>
     public string? Checked { get; init; }
 
-    /// <summary>What people are told of it.</summary>
+    /// <summary>The provenance shown to users.</summary>
     public Provenance Provenance =>
         !Setting ? Trust.AsProvenance()
         : Checked is null && Path.StartsWith("uploaded/", StringComparison.Ordinal) ? Provenance.OwnSetting
         : Provenance.Setting;
 
-    /// <summary>No paper may rest on it until the legal desk has confirmed it: what was written from memory, the settings that decide whether
-    /// something is a violation, which the bureau has to make its own, and the shipped standards.</summary>
+    /// <summary>Whether the legal desk must confirm the rule before a paper may rest on it. This applies to rules written from memory, to settings that decide
+    /// whether something is a violation, which the bureau has to adopt, and to the shipped standards.</summary>
     public bool NeedsConfirming => IsShippedStandard || (Trust == Trust.Memory && (!Setting || (Kind is "rulings" or "persistence" && Supplements is null)));
 
     /// <summary>An emission standard that did not come through the bureau's pages. However well it was copied, it may lack its amendments.</summary>
     public bool IsShippedStandard => Kind == "limits" && Path.StartsWith("limits/", StringComparison.Ordinal);
 
-    /// <summary>Of a file of rulings: the path of the one whose answers it words more fully.</summary>
+    /// <summary>For a file of rulings: the path of the file whose answers it words more fully.</summary>
     public string? Supplements { get; init; }
 
     /// <summary>Its trust in Chinese.</summary>

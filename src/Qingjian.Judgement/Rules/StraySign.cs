@@ -3,11 +3,11 @@ using System.Text;
 
 namespace Qingjian.Judgement.Rules;
 
-/// <summary>The sign that an office program or a chat put into a law file: full-width, or not to be seen at all. A parser only says that
-/// something is wrong near it.</summary>
+/// <summary>Finds a full-width or invisible character that an office or chat program put into a law file. A JSON parser only reports that something is wrong
+/// near it.</summary>
 internal static class StraySign
 {
-    /// <summary>The first such sign with its line and place, both from 1, and what to do; null when there is none.</summary>
+    /// <summary>Describes the first such character with its line and column, both from 1, and how to fix it; null when there is none.</summary>
     public static string? In(ReadOnlySpan<byte> json)
     {
         var number = 0;

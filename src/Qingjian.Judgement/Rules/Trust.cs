@@ -15,7 +15,7 @@ public enum Trust
     Memory = 2,
 }
 
-/// <summary>What people are told of a rule: its <see cref="Trust"/>, or that it is a setting, for which there is no text.</summary>
+/// <summary>The provenance of a rule as shown to users: its <see cref="Trust"/>, or that it is a setting, which has no legal text.</summary>
 public enum Provenance
 {
     /// <summary>As <see cref="Trust.Text"/>.</summary>
@@ -56,7 +56,7 @@ public static class TrustWords
             _ => throw new ArgumentOutOfRangeException(nameof(trust)),
         };
 
-    /// <summary>The same as people are told it.</summary>
+    /// <summary>Converts a trust level to the provenance shown to users.</summary>
     public static Provenance AsProvenance(this Trust trust) =>
         trust switch
         {

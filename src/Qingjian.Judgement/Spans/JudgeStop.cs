@@ -32,7 +32,7 @@ public sealed record StopDay(
 /// <summary>Judges production during an ordered stop or limit.</summary>
 public static class JudgeStop
 {
-    /// <summary>Null for a day on which the order was carried out, or nothing can be said.</summary>
+    /// <summary>Null for a day on which the order was obeyed, or that cannot be assessed.</summary>
     public static Verdict? Of(string subject, string orderId, StopDay day, ElectricityRule rule)
     {
         ArgumentNullException.ThrowIfNull(day);

@@ -19,10 +19,10 @@ public enum PersistenceSubject
 /// <param name="Code">Stable code within the file.</param>
 /// <param name="Name">Chinese.</param>
 /// <param name="Period">Which means are counted: hours or days.</param>
-/// <param name="Over">Times over the limit from which one counts, inclusive; 0 for any.</param>
-/// <param name="Least">So many make it, inclusive.</param>
+/// <param name="Over">The multiple over the limit from which an exceedance counts, inclusive; 0 for any.</param>
+/// <param name="Least">The number of exceedances required, inclusive.</param>
 /// <param name="WindowDays">Days looked at, the day itself included; null for the natural month.</param>
-/// <param name="CountedBy">Whose are counted together.</param>
+/// <param name="CountedBy">Whose exceedances are counted together.</param>
 /// <param name="Outcome">Exceeded, or a warning where hours only call for action.</param>
 /// <param name="Standards">Outlets under one of these standards only; empty for all.</param>
 /// <param name="Consequence">Chinese, what follows.</param>
@@ -62,12 +62,12 @@ public sealed record PersistenceRow(
         ];
 }
 
-/// <summary>An exceedance that may count: of a verdict that stands.</summary>
+/// <summary>An exceedance that may count, taken from a verdict that is still valid.</summary>
 /// <param name="OutletName">Outlet, for people.</param>
 /// <param name="Factor">HJ 212 code.</param>
 /// <param name="FactorName">Chinese.</param>
 /// <param name="Start">Beginning of the hour or day, Beijing clock.</param>
-/// <param name="Multiple">Times over the limit; null for pH, which counts where any does.</param>
+/// <param name="Multiple">Times over the limit; null for pH, which counts only where any exceedance counts.</param>
 /// <param name="Value">The mean, in its unit.</param>
 /// <param name="Unit">Unit.</param>
 /// <param name="Digest">Digest of the verdict.</param>
@@ -85,8 +85,8 @@ public sealed record CountedExceedance(
 /// <summary>Judges size, frequency and window.</summary>
 public static class JudgePersistence
 {
-    /// <summary>The verdict of a day; null while the number is not reached, or nothing of the day itself counts: the day on which it happens again
-    /// answers.</summary>
+    /// <summary>The verdict of a day; null while the required number is not reached or no exceedance of that day counts. A verdict is given only on a day with
+    /// a new exceedance.</summary>
     /// <param name="subject">Outlet the verdict is about.</param>
     /// <param name="about">Factor code; empty where several are counted together.</param>
     /// <param name="name">Whose exceedances, Chinese: a factor, or the plant.</param>
@@ -130,10 +130,10 @@ public static class JudgePersistence
         );
     }
 
-    /// <summary>How many count on a day.</summary>
+    /// <summary>The number of exceedances that count on a day.</summary>
     public static int CountOf(DateOnly day, IEnumerable<CountedExceedance> exceedances, PersistenceRow row) => Counted(day, exceedances, row).Count;
 
-    // Several of one hour or day are one.
+    // Groups the exceedances that count; several in the same hour or day count as one.
     private static List<IReadOnlyList<CountedExceedance>> Counted(DateOnly day, IEnumerable<CountedExceedance> exceedances, PersistenceRow row)
     {
         var (from, until) = (row.WindowOf(day).ToDateTime(TimeOnly.MinValue), day.AddDays(1).ToDateTime(TimeOnly.MinValue));

@@ -5,8 +5,8 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Judgement.Spans;
 
-/// <summary>Verdicts that rest on more than an hour or a day: how often and by how much a limit was passed within a window, what a year emitted,
-/// what was used during an ordered stop. They stand on the day that completes them.</summary>
+/// <summary>Verdicts that rest on more than an hour or a day: how often and by how much a limit was exceeded within a window, a year's emissions, and the
+/// electricity used during an ordered stop. Each is dated on the day that completes it.</summary>
 public static class SpanVerdict
 {
     /// <summary>Whether a code names such a verdict: the factor, a colon, and what was counted.</summary>

@@ -3,7 +3,7 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Judgement.Spans;
 
-/// <summary>When what a year emitted is warned of and judged against the permit (许可年排放量).</summary>
+/// <summary>The rule for warning about a year's emissions and judging them against the permit (许可年排放量).</summary>
 /// <param name="Rule">The law file.</param>
 /// <param name="WarnShares">Shares of the permitted quantity at which the enterprise is warned, rising, below 1.</param>
 public sealed record TotalRule(Rule Rule, IReadOnlyList<decimal> WarnShares)
@@ -11,15 +11,15 @@ public sealed record TotalRule(Rule Rule, IReadOnlyList<decimal> WarnShares)
     internal static TotalRule Read(LawNode node, Rule rule) => new(rule, [.. node.Numbers("warn_shares").Order()]);
 }
 
-/// <summary>What a factor of an outlet emitted in a year before a day and with it, kg.</summary>
+/// <summary>The emissions of one factor of an outlet in a year, before a day and including it, in kg.</summary>
 /// <param name="Day">The day.</param>
 /// <param name="Before">Before the day.</param>
-/// <param name="Measured">With it: measured.</param>
-/// <param name="Substituted">With it: substituted by HJ 75 or HJ 356.</param>
+/// <param name="Measured">The measured amount, including the day.</param>
+/// <param name="Substituted">The amount substituted under HJ 75 or HJ 356, including the day.</param>
 /// <param name="PermitTonnes">Permitted, t/a.</param>
 public sealed record YearTotal(DateOnly Day, decimal Before, decimal Measured, decimal Substituted, decimal PermitTonnes)
 {
-    /// <summary>With the day, kg.</summary>
+    /// <summary>The total including the day, in kg.</summary>
     public decimal After => Measured + Substituted;
 }
 

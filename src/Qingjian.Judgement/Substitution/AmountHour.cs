@@ -1,6 +1,6 @@
 namespace Qingjian.Judgement.Substitution;
 
-/// <summary>What an hour is for the emission amount of one factor.</summary>
+/// <summary>The state of an hour for the emission amount of one factor.</summary>
 public enum AmountState
 {
     /// <summary>A valid amount.</summary>
@@ -15,7 +15,7 @@ public enum AmountState
     /// <summary>失控时段: from the check that failed, or was due and missed, to the next one passed.</summary>
     OutOfControl = 4,
 
-    /// <summary>Calibration (flag C): belongs to a run of invalid hours and is never looked at.</summary>
+    /// <summary>Calibration (flag C): belongs to a run of invalid hours, and its amount is never used.</summary>
     Calibration = 5,
 
     /// <summary>Source stopped and confirmed: nothing is due.</summary>

@@ -8,7 +8,7 @@ namespace Qingjian.Judgement.Substitution;
 /// <param name="Stopped">No discharge: nothing is due.</param>
 public sealed record WaterHour(DateTime Start, decimal? Value, bool Stopped = false);
 
-/// <summary>What stands for a missing water value. It serves amounts, never exceedance.</summary>
+/// <summary>The substitute for a missing water value. It is used for amounts, never to judge an exceedance.</summary>
 /// <param name="Start">Beginning of the hour.</param>
 /// <param name="Value">Null when no whole earlier period has data.</param>
 /// <param name="From">First hour of the period looked at.</param>
@@ -20,7 +20,7 @@ public sealed record FilledHour(DateTime Start, decimal? Value, DateTime? From, 
 /// the next earlier whole period is taken.</summary>
 public static class FillWater
 {
-    /// <summary>Answers each missing hour, in order of time.</summary>
+    /// <summary>Returns a substitute for each missing hour, in order of time.</summary>
     /// <param name="factor">HJ 212-2017 code.</param>
     /// <param name="hours">Hours of one factor, each at most once; earlier hours serve as history. An hour that is absent was not due.</param>
     /// <param name="rule">The rule in force.</param>

@@ -35,7 +35,8 @@ public readonly record struct HourEmission(decimal? Reported, decimal? Recompute
     private static bool IsOutOfControl(HourValue hour, DayRules rules) =>
         hour.Marks.Where(mark => mark.Effect == MarkEffect.OutOfControl).Sum(mark => mark.Minutes) > rules.Validity.MarkMinutesToExempt;
 
-    /// <summary>What an hour is for the amount of its factor: the order of decisions of validity; a stop counts whether a value came or not.</summary>
+    /// <summary>The state of an hour for the amount of its factor, decided in the same order as validity. A stop counts whether or not a value was
+    /// received.</summary>
     /// <param name="hour">The hour, <see cref="HourValue.Received"/> false when nothing came.</param>
     /// <param name="rules">Rules of validity of the day.</param>
     public static AmountState StateOf(HourValue hour, DayRules rules)

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Qingjian.Judgement.Substitution;
 
-/// <summary>What stands for an hour without a valid amount. The measured values stay untouched beside it.</summary>
+/// <summary>The substitute for an hour without a valid amount. The measured values remain unchanged.</summary>
 /// <param name="Start">Beginning of the hour, Beijing clock.</param>
 /// <param name="Amount">kg; null when nothing may be replaced automatically, or nothing came before.</param>
 /// <param name="Wanted">Valid amounts the rule asks for; null below the lowest band.</param>
@@ -27,7 +27,7 @@ public sealed record SubstitutedHour(
 /// <summary>Replaces hourly emission amounts of gas (HJ 75-2017 chapter 12): the highest of the last valid amounts before the run.</summary>
 public static class SubstituteAmounts
 {
-    /// <summary>Answers each hour that is neither valid nor stopped, in order of time.</summary>
+    /// <summary>Returns a substitute for each hour that is neither valid nor stopped, in order of time.</summary>
     /// <param name="hours">Hours of one factor; order does not matter, each hour at most once. Earlier hours serve as history.</param>
     /// <param name="rule">The rule in force on the days of the data.</param>
     /// <param name="passed">Moments of passed checks of the instrument on record, Beijing clock, any order: each is a calibration as an hour flagged C
@@ -89,7 +89,7 @@ public static class SubstituteAmounts
         var before = from;
         if (lost)
         {
-            // Without an earlier calibration: as other invalid hours.
+            // Without an earlier calibration, the run is treated like other invalid hours.
             var calibration = Math.Max(
                 hours.FindLastIndex(from - 1 < 0 ? 0 : from - 1, from, hour => hour.State == AmountState.Calibration),
                 OnRecord(hours, from, checks)
@@ -124,7 +124,7 @@ public static class SubstituteAmounts
         }
     }
 
-    // The hour of the last check before the run; one before the first hour known says nothing.
+    // The index of the hour of the last recorded check before the run; a check before the first known hour is ignored.
     private static int OnRecord(List<AmountHour> hours, int from, List<DateTime> checks)
     {
         var last = checks.FindLastIndex(check => check < hours[from].Start);

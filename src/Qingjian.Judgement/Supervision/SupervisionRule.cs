@@ -8,7 +8,7 @@ namespace Qingjian.Judgement.Supervision;
 /// <param name="Code">warning, dispatch, handling.</param>
 /// <param name="Name">Chinese.</param>
 /// <param name="Recipient">Who answers: enterprise, county, city.</param>
-/// <param name="CopyTo">Who is told beside.</param>
+/// <param name="CopyTo">Who is notified in addition.</param>
 /// <param name="AnswerHours">Hours to answer; null when none is due or working days count.</param>
 /// <param name="AnswerWorkingDays">Working days to answer.</param>
 public sealed record OrderClass(string Code, string Name, string Recipient, IReadOnlyList<string> CopyTo, int? AnswerHours, int? AnswerWorkingDays)
@@ -17,15 +17,15 @@ public sealed record OrderClass(string Code, string Name, string Recipient, IRea
     public bool NeedsAnswer => AnswerHours is not null || AnswerWorkingDays is not null;
 }
 
-/// <summary>What a verdict, or a fact that another part tells, leads to.</summary>
-/// <param name="Verdict">hour_exceeded, day_exceeded, silence, low_temperature, …: the word that the fact names.</param>
+/// <summary>What a verdict, or an event that another part of the program publishes, leads to.</summary>
+/// <param name="Verdict">hour_exceeded, day_exceeded, silence, low_temperature, …: the code that the event carries.</param>
 /// <param name="Class">Code of an <see cref="OrderClass"/>, or <c>none</c>.</param>
 /// <param name="Name">Chinese.</param>
 /// <param name="AnswerHours">Hours to answer where they differ from those of the class.</param>
-/// <param name="CopyTo">Levels that are told beside those of the class.</param>
+/// <param name="CopyTo">Levels that are notified in addition to those of the class.</param>
 public sealed record OrderTrigger(string Verdict, string Class, string Name, int? AnswerHours, IReadOnlyList<string> CopyTo);
 
-/// <summary>A level an overdue order climbs to.</summary>
+/// <summary>A level to which an overdue order escalates.</summary>
 /// <param name="Level">0 for the enterprise, then upwards.</param>
 /// <param name="Name">Chinese.</param>
 /// <param name="AfterHours">Hours after the answer was due.</param>
@@ -67,10 +67,10 @@ public sealed record SupervisionRule(
     /// <summary>How many hours back missing data are counted.</summary>
     public int MissingWithinHours { get; init; } = 24;
 
-    /// <summary>Days before and after the matter of an order in which a mark of its answer may lie.</summary>
+    /// <summary>Days before and after the event of an order within which a mark given in its answer may lie.</summary>
     public int MarkBesideDays { get; init; } = 3;
 
-    /// <summary>What the verdict leads to; null when nothing is ordered.</summary>
+    /// <summary>The trigger and the order class for a verdict code; null when no order follows.</summary>
     public (OrderTrigger Trigger, OrderClass Class)? Answer(string verdict)
     {
         var trigger = Triggers.FirstOrDefault(each => each.Verdict == verdict);
@@ -78,7 +78,7 @@ public sealed record SupervisionRule(
         return found is null ? null : (trigger!, found);
     }
 
-    /// <summary>Which finding pulls which trigger, as it stands on the day asked about; null where no such file is loaded.</summary>
+    /// <summary>The mapping from findings to triggers on the requested day; null where no such file is loaded.</summary>
     public TriggerRule? Pulls { get; init; }
 
     /// <summary>The trigger word of a verdict; null when it needs no one's attention.</summary>

@@ -5,13 +5,13 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Judgement.Supervision;
 
-/// <summary>Which trigger a verdict pulls.</summary>
+/// <summary>Maps verdicts to a trigger.</summary>
 /// <param name="Reasons">Reasons of verdicts; empty for any.</param>
 /// <param name="Period">Hour or day; null for either.</param>
 /// <param name="Outcome">Exceeded or warning; null for any.</param>
-/// <param name="Trigger">Word of the supervision rules; null for none.</param>
-/// <param name="FromMissingHours">Only from so many hours as the supervision rules say (missing hours).</param>
-/// <param name="OrUsual">Where the supervision rules do not know the word, the usual one of period and outcome counts.</param>
+/// <param name="Trigger">Trigger code in the supervision rules; null for none.</param>
+/// <param name="FromMissingHours">Applies only from the number of missing hours that the supervision rules set.</param>
+/// <param name="OrUsual">If the supervision rules do not know the code, the usual trigger for the period and outcome applies.</param>
 public sealed record VerdictPull(
     IReadOnlyList<string> Reasons,
     LimitPeriod? Period,
@@ -27,15 +27,15 @@ public sealed record VerdictPull(
         && (Outcome is null || Outcome == verdict.Outcome);
 }
 
-/// <summary>Which trigger something found pulls, and with what colour.</summary>
+/// <summary>Maps findings to a trigger and a colour.</summary>
 /// <param name="Codes">What was found.</param>
 /// <param name="Effect">Doubts about a mark: only of marks with this effect; null for any.</param>
-/// <param name="Trigger">Word of the supervision rules.</param>
+/// <param name="Trigger">Trigger code in the supervision rules.</param>
 /// <param name="Colour">blue, yellow, orange or red.</param>
 public sealed record FindingPull(IReadOnlyList<string> Codes, MarkEffect? Effect, string Trigger, string Colour);
 
-/// <summary>Which verdict, finding, doubt or missed check pulls which trigger of electronic supervision: data of a law file. What a trigger leads to, the
-/// supervision rules say.</summary>
+/// <summary>Maps verdicts, findings, doubts and missed checks to triggers of electronic supervision, as read from a law file. The supervision rules say what
+/// each trigger leads to.</summary>
 /// <param name="Rule">The law file.</param>
 /// <param name="Verdicts">In this order: the first that fits counts.</param>
 /// <param name="Findings">By code of the check.</param>
@@ -65,17 +65,17 @@ public sealed record TriggerRule(
         return null;
     }
 
-    /// <summary>What a finding of a check pulls; null for one that only counts towards a clue.</summary>
+    /// <summary>The trigger for a finding of a check; null for a finding that only counts towards a clue.</summary>
     public FindingPull? OfFinding(string code) => Findings.FirstOrDefault(pull => pull.Codes.Contains(code));
 
-    /// <summary>What a doubt about a mark pulls; null for one that is only pointed out.</summary>
+    /// <summary>The trigger for a doubt about a mark; null for a doubt that is only pointed out.</summary>
     public FindingPull? OfDoubt(string key, MarkEffect? effect) =>
         Doubts.FirstOrDefault(pull => pull.Codes.Contains(key) && (pull.Effect is null || pull.Effect == effect));
 
-    /// <summary>What a check on an instrument pulls that was due and not made; null for nothing.</summary>
+    /// <summary>The trigger for an instrument check that was due and not made; null for none.</summary>
     public FindingPull? OfMissed(InstrumentCheckKind kind) => Missed.GetValueOrDefault(kind);
 
-    /// <summary>The words that verdicts of some reasons pull.</summary>
+    /// <summary>The trigger codes for verdicts with the given reasons.</summary>
     public IReadOnlyList<string> WordsOf(IReadOnlyCollection<string> reasons) =>
         [.. Verdicts.Where(pull => pull.Reasons.Any(reasons.Contains)).Select(pull => pull.Trigger).OfType<string>().Distinct()];
 

@@ -11,17 +11,17 @@ public sealed record HourArrival(HourValue Value, DateTime? FirstAt);
 /// <param name="Factor">HJ 212-2017 code.</param>
 /// <param name="Letters">24 letters of <see cref="DueCell"/>, one an hour.</param>
 /// <param name="Completed">补全.</param>
-/// <param name="InTime">即时; null for a day before the house listened.</param>
+/// <param name="InTime">即时; null for a day before the program began to receive data.</param>
 /// <param name="TakenOut">Hours that were not due.</param>
 public sealed record TransmissionDay(string Factor, string Letters, TransmissionCount Completed, TransmissionCount? InTime, int TakenOut);
 
 /// <summary>Assesses the hours of one factor and day for 传输率 and 有效率. The same data, marks and decisions give the same day in any order of arrival.</summary>
 public static class AssessTransmission
 {
-    /// <summary>What the hours of a day came to.</summary>
+    /// <summary>Assesses the hours of one day.</summary>
     /// <param name="hours">Each of the 24 hours at most once; one that is absent did not come and is due.</param>
-    /// <param name="asThen">The same hours as they stood when the day was counted in time (即时): values, marks and decisions of later are not among them; null
-    /// for a day before the house listened, whose values are not asked when they came.</param>
+    /// <param name="asThen">The same hours as they stood when the day was counted in time (即时), without later values, marks and decisions; null for a day
+    /// before the program began to receive data, for which the arrival time of values is not checked.</param>
     /// <param name="factor">HJ 212-2017 code.</param>
     /// <param name="day">The natural day, Beijing.</param>
     /// <param name="rules">Rules of validity of the day.</param>
@@ -95,7 +95,7 @@ public static class AssessTransmission
             else
             {
                 var result = AssessHour.Of(hour.Value, rules.Validity, new Worksheet(rules, words: false));
-                // An exempt hour is left out of the judgement, not out of the data: it came and is sound.
+                // An exempt hour is excluded from judging but still counts as received and valid data.
                 var valid = result.Validity is Validity.Valid or Validity.Exempt;
                 yield return (
                     new DueHour(

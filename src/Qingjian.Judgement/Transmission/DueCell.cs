@@ -42,7 +42,7 @@ public sealed record DueCell(char Letter, DueState State, string Word)
     /// <summary>In time and valid.</summary>
     public static readonly DueCell Received = new('.', DueState.Received, "按时有效");
 
-    /// <summary>From before the house listened: when it came cannot be told.</summary>
+    /// <summary>A value from before the program began to receive data: its arrival time is unknown.</summary>
     public static readonly DueCell Earlier = new('h', DueState.Received, "接入前数据");
 
     /// <summary>Back-filled in the window and valid.</summary>

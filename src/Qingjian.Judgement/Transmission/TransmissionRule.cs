@@ -22,14 +22,14 @@ public sealed record TransmissionRule(
     decimal Target
 )
 {
-    /// <summary>即时: what has come by this hour of the day after counts as in time. Null in a version that knows the window alone; there what came within
-    /// the window is in time, and completed is all that ever came.</summary>
+    /// <summary>即时: a value received by this hour of the next day counts as in time. Null in a version that has only the window; there a value received within
+    /// the window is in time, and every value ever received counts as completed.</summary>
     public int? InTimeHour { get; init; }
 
     /// <summary>How long after its beginning an hour of gas that has not come is missing.</summary>
     public TimeSpan AirMissingAfter { get; init; } = TimeSpan.FromMinutes(70);
 
-    /// <summary>The same for water, whose analysis may end an hour later.</summary>
+    /// <summary>How long after its beginning an hour of water that has not come is missing. An analysis of water may end an hour later.</summary>
     public TimeSpan WaterMissingAfter { get; init; } = TimeSpan.FromMinutes(130);
 
     /// <summary>When the logger is asked again, counted from the first time it was asked.</summary>

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Assistance;
 
-/// <summary>请求协查 for a clue or the case that came of it: the letter (DOC11) goes out, and the other bureau's clock starts.</summary>
+/// <summary>请求协查 for a clue or the case that came of it: issues the letter (DOC11) and starts the other bureau's deadline.</summary>
 [Issues("DOC11")]
 internal static class AskForAssist
 {
@@ -25,7 +25,7 @@ internal static class AskForAssist
         var helper = agencies.FirstOrDefault(each => UserInput.NameKey(each.Name) == name || UserInput.NameKey(each.ShortName) == name);
         if (helper?.Division == db.Caller.DivisionCode)
             return Refusal.OfField("assist-self", "helper", "这是您自己的单位，请直接调查，或者填写其他单位。");
-        // Half a name would be taken for a bureau outside, and nobody would hear of the request.
+        // A partial name would be taken for an external bureau, and nobody would be notified of the request.
         if (
             helper is null
             && agencies.FirstOrDefault(each => UserInput.NameKey(each.Name).Contains(name.Replace("县", "", StringComparison.Ordinal), StringComparison.Ordinal))

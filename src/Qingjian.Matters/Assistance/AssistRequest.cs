@@ -49,7 +49,7 @@ internal sealed class AssistRequest : IStateful<AssistState>, IShared
     public DateTimeOffset AskedAt { get; init; }
     public required string Helper { get; init; }
 
-    /// <summary>Area of the bureau that is asked, where it works in this house; else whoever asks enters what its letters say.</summary>
+    /// <summary>Area of the bureau that is asked, if that bureau uses this installation; otherwise the requester enters what its letters say.</summary>
     public string? HelperDivision { get; init; }
     public string Guests { get; init; } = "";
 
@@ -68,7 +68,7 @@ internal sealed class AssistRequest : IStateful<AssistState>, IShared
     public DateOnly DueOn { get; init; }
     public string? Answer { get; set; }
 
-    /// <summary>One for each time that something was handed over; nothing leaves it.</summary>
+    /// <summary>One entry for each handover; entries are never removed.</summary>
     public IReadOnlyList<Custody> Custodies { get; set; } = [];
     public AssistState State { get; set; }
     public long Version { get; set; }
@@ -79,7 +79,8 @@ internal sealed class AssistRequest : IStateful<AssistState>, IShared
     public Refusal? NotHelper(Caller caller) =>
         HelperDivision is null || HelperDivision == caller.DivisionCode ? null : Refusal.OfCaller("not-helper", $"这一步由{Helper}办理。");
 
-    /// <summary>A refusal when he does: a bureau above sees the request as its own area's, and is still not who asked.</summary>
+    /// <summary>A refusal when the caller belongs to the bureau that is asked: a higher bureau sees the request as its own area's, but is still not the
+    /// requester.</summary>
     public Refusal? NotAsker(Caller caller) => HelperDivision == caller.DivisionCode ? Refusal.OfCaller("not-asker", $"这一步由{Asker}办理。") : null;
 
     private IEnumerable<InboxEntry> InboxEntries()

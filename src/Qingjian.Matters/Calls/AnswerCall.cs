@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Calls;
 
-/// <summary>One person at the desk answers. Another can take over from him, and the officer sees who listens.</summary>
+/// <summary>One person at the command centre answers the call. Another can take over from him, and the officer sees who is listening.</summary>
 internal static class AnswerCall
 {
     /// <param name="TakeOver">The caller knows that somebody else has answered.</param>

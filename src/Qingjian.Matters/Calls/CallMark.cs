@@ -17,7 +17,7 @@ internal sealed class CallMark : IVersioned
     /// <summary>What it shows; empty until somebody says so.</summary>
     public string Note { get; set; } = "";
 
-    /// <summary>When its clips were kept, or found to be missing.</summary>
+    /// <summary>When the clips were stored, or found to be missing.</summary>
     public DateTimeOffset? CutAt { get; set; }
 
     /// <summary>What is wrong with its clips, in Chinese.</summary>
@@ -28,7 +28,7 @@ internal sealed class CallMark : IVersioned
     public long Version { get; set; }
 }
 
-/// <summary>A stored film of the time around a mark. A mark has several where the network broke.</summary>
+/// <summary>A stored video of the time around a mark. A mark has several where the network broke.</summary>
 [TamperEvident("task", nameof(TaskId))]
 internal sealed class CallClip : IHoldsFiles
 {

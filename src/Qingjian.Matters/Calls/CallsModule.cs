@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Matters.Calls;
 
-/// <summary>Video calls from an officer's phone to the command desk, and the clips that are kept of them.</summary>
+/// <summary>Video calls from an officer's phone to the command centre, and the clips that are saved of them.</summary>
 internal static class CallsModule
 {
     /// <summary>Topic of live signals.</summary>

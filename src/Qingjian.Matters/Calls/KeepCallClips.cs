@@ -3,8 +3,8 @@ using Qingjian.Platform.Files.Media;
 
 namespace Qingjian.Matters.Calls;
 
-/// <summary>Copies the recording around each mark into the file store and the evidence log. While the media server is away a mark waits, for as long as
-/// the recording is kept there.</summary>
+/// <summary>Copies the recording around each mark into the file store and the evidence log. While the media server is unreachable, a mark is retried for as
+/// long as the server retains the recording.</summary>
 [Job("留存视频连线的片段")]
 internal sealed class KeepCallClips(MattersDb db, Workflow<FieldTask> workflow, VideoCalls calls, MediaServer media, FileStore files) : IRecurringJob
 {

@@ -22,7 +22,7 @@ internal static class ReadCalls
         IReadOnlyList<Clip> Clips
     );
 
-    /// <param name="Rings">Nobody has answered, and the desk is still being rung.</param>
+    /// <param name="Rings">Nobody has answered, and the call is still ringing at the command centre.</param>
     /// <param name="Ending">Why it ended.</param>
     internal sealed record Row(
         string Id,

@@ -3,7 +3,8 @@ using Qingjian.Platform.Files.Media;
 
 namespace Qingjian.Matters.Calls;
 
-/// <summary>An officer calls the desk. Nobody else can switch his camera on. If his call on the task is still open, he rings again or returns to it.</summary>
+/// <summary>An officer calls the command centre. Nobody else can switch his camera on. If his call on the task is still open, he rings again or returns to
+/// it.</summary>
 internal static class StartCall
 {
     /// <param name="Longitude">Of the phone, if it knows. Only its distance from the plant is kept, until the call ends.</param>

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Calls;
 
-/// <summary>视频连线: an officer sends picture and sound to the command desk, and hears whoever answers. It is reached through its task alone.</summary>
+/// <summary>视频连线: an officer sends picture and sound to the command centre, and hears whoever answers. The call is accessed only through its task.</summary>
 internal sealed class VideoCall : IVersioned
 {
     public static readonly TimeSpan RingsFor = TimeSpan.FromSeconds(60);
@@ -30,7 +30,7 @@ internal sealed class VideoCall : IVersioned
     /// <summary>The media server's path of what the phone sends. It is recorded.</summary>
     public static string FieldPath(string id) => $"call-{id}-field";
 
-    /// <summary>The path of the desk's voice, which is not recorded.</summary>
+    /// <summary>The path of the command centre's audio, which is not recorded.</summary>
     public static string DeskPath(string id) => $"call-{id}-desk";
 
     public bool Rings(DateTimeOffset now) => EndedAt is null && AnswererId is null && now - RungAt < RingsFor;

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Campaigns;
 
-/// <summary>添加点位: enterprises that bear a label, places pasted from a table, and whatever is registered around points that are there.</summary>
+/// <summary>添加点位: enterprises that have a label, places pasted from a table, and enterprises registered around existing points.</summary>
 internal static partial class AddPoints
 {
     /// <summary>Points that one campaign may have.</summary>
@@ -8,7 +8,7 @@ internal static partial class AddPoints
 
     public const string Outside = "位置不在管辖范围内，请核对经度和纬度是否填反。";
 
-    /// <summary>Metres within which two places of one name are one; each county has its 城关中学.</summary>
+    /// <summary>Two places with the same name within this many metres are the same place; each county has its own 城关中学.</summary>
     private const int SamePlace = 500;
 
     internal sealed record Request(
@@ -38,7 +38,7 @@ internal static partial class AddPoints
         if (campaign.Lacks(group, "group") is { } lacking)
             return lacking;
         var there = await db.Set<CampaignPoint>().AsNoTracking().Where(each => each.CampaignId == id).ToListAsync(ct);
-        // A place that was removed may be pasted again; an enterprise comes back by RestorePoint, not with each label and ring.
+        // A removed place may be pasted again. A removed enterprise returns only through RestorePoint, not each time a label or radius matches it.
         there.RemoveAll(each => each is { State: PointState.Removed, EnterpriseId: null });
         var found = new List<CampaignPoint>();
         if (UserInput.Text(request.Label) is { Length: > 0 } label)
@@ -133,7 +133,7 @@ internal static partial class AddPoints
         foreach (var (line, at) in UserInput.Narrow(text ?? "").Split('\n').Select((line, at) => (line.Trim(), at + 1)).Where(each => each.Item1.Length > 0))
             if (Read(line).Try(out var place, out var why))
                 found.Add(place);
-            // The heads of a table come along when it is copied.
+            // Skips the header row, which is often copied with the table.
             else if (at > 1 || !line.Contains("经度", StringComparison.Ordinal))
                 wrong.Add($"第{at}行“{line[..Math.Min(20, line.Length)]}”{why.Message}");
         if (wrong.Count > 0)
@@ -167,7 +167,7 @@ internal static partial class AddPoints
     public static async Task<IEnumerable<SourceEnterprise>> Operating(ISources sources, CancellationToken ct) =>
         (await sources.AllEnterprises(ct)).Where(each => each.State == EnterpriseState.Operating);
 
-    /// <summary>Those that are not there yet, each once.</summary>
+    /// <summary>The points that are not in the campaign yet, without duplicates.</summary>
     public static List<CampaignPoint> Fresh(List<CampaignPoint> found, List<CampaignPoint> there)
     {
         var known = there.GroupBy(KeyOf).ToDictionary(same => same.Key, same => same.ToList());

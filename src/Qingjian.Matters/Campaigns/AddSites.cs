@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Campaigns;
 
-/// <summary>添加考点, one or a table of them. Whatever operates within their rings becomes a point.</summary>
+/// <summary>添加考点, a single site or a table of them. Every enterprise operating within their radius becomes a point.</summary>
 internal sealed class AddSites(ExamRings rings, IDivisions divisions) : EntityAction<Campaign, AddSites.Request>
 {
     private const int Max = 300;

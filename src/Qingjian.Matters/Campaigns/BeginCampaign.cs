@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry;
 
 namespace Qingjian.Matters.Campaigns;
 
-/// <summary>新建行动. A round of 监督帮扶 begins with its four groups, 绿色护考 with the hours of the night.</summary>
+/// <summary>新建行动. A round of 监督帮扶 starts with four default groups, and 绿色护考 with default night hours.</summary>
 internal static class BeginCampaign
 {
     internal sealed record Request(

@@ -27,7 +27,7 @@ internal enum CampaignKind
     [Label("绿色护考")]
     Exams,
 
-    /// <summary>Whatever is found becomes a source.</summary>
+    /// <summary>A survey: everything that it finds is registered as a source.</summary>
     [Label("排查")]
     Survey,
 }
@@ -44,14 +44,14 @@ internal enum Presence
 /// <summary>A group with its duty and who is in it, also of other authorities.</summary>
 /// <param name="Name">E.g. 法制审核组.</param>
 /// <param name="Duty">What it does.</param>
-/// <param name="Members">Names of colleagues, with 、 between them; older ones as they were typed.</param>
+/// <param name="Members">Names of colleagues, separated by 、; older groups keep the text as it was typed.</param>
 internal sealed record CampaignGroup(string Name, string Duty, string Members)
 {
     /// <summary>Names of the outside departments that take part; null for none.</summary>
     public string? Partners { get; init; }
 }
 
-/// <summary>专项行动, or a round of 监督帮扶: points that are looked at between two days, by groups, with their figures.</summary>
+/// <summary>专项行动, or a round of 监督帮扶: points that groups visit within a period, with the resulting figures.</summary>
 internal sealed class Campaign : IStateful<CampaignState>, IShared, IWithdrawable
 {
     /// <summary>The kinds that are 专项检查.</summary>
@@ -67,7 +67,7 @@ internal sealed class Campaign : IStateful<CampaignState>, IShared, IWithdrawabl
     [FormField("名称", MaxLength = 60)]
     public required string Title { get; set; }
 
-    /// <summary>What is looked at, on what grounds, how.</summary>
+    /// <summary>What is inspected, on what grounds, and how.</summary>
     [FormField("方案", MaxLength = 5000)]
     public required string Scheme { get; set; }
 
@@ -87,7 +87,7 @@ internal sealed class Campaign : IStateful<CampaignState>, IShared, IWithdrawabl
     public required string BegunBy { get; init; }
     public DateTimeOffset BegunAt { get; init; }
 
-    /// <summary>What it came to, in words.</summary>
+    /// <summary>The written summary of the results.</summary>
     [FormField("总结", MaxLength = 5000)]
     public string? Summary { get; set; }
 
@@ -102,7 +102,7 @@ internal sealed class Campaign : IStateful<CampaignState>, IShared, IWithdrawabl
     public CampaignState State { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Refuses the name of a group that it does not have.</summary>
+    /// <summary>Refuses a group name that the campaign does not have.</summary>
     public Refusal? Lacks(string? group, string field) =>
         group is null || Groups.Any(each => each.Name == group)
             ? null
@@ -142,7 +142,7 @@ internal sealed class Campaign : IStateful<CampaignState>, IShared, IWithdrawabl
             _ => [],
         };
 
-    // What was ordered from above is published by those who ordered it.
+    // A campaign ordered by a higher body is published by that body.
     private IEnumerable<InboxEntry> AfterApproval()
     {
         if (Approval is not { } approval || State == CampaignState.Ended)

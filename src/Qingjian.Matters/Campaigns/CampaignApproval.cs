@@ -1,17 +1,17 @@
 namespace Qingjian.Matters.Campaigns;
 
 /// <summary>Who allowed a campaign (国办发〔2024〕54号). The approval itself is given outside this program.</summary>
-/// <param name="FromAbove">A body above ordered it, so it is none of this bureau's own for the year.</param>
+/// <param name="FromAbove">A higher body ordered the campaign, so it does not count among this bureau's own campaigns of the year.</param>
 /// <param name="From">The days of the campaign when this was recorded. A later correction of them is not covered by it.</param>
 internal sealed record CampaignApproval(string By, string Number, DateOnly On, bool FromAbove, DateOnly From, DateOnly Until);
 
 /// <summary>备案 of its plan.</summary>
 internal sealed record CampaignFiling(string With, DateOnly On);
 
-/// <summary>What the public is told of it. It names no point, group or hour.</summary>
+/// <summary>The public notice of a campaign. It names no point, group or hour.</summary>
 internal sealed record CampaignNotice(string Text, DateOnly On);
 
-/// <summary>启动. A campaign of inspections has been approved before.</summary>
+/// <summary>启动. An inspection campaign must have been approved first.</summary>
 internal sealed class StartCampaign : EntityAction<Campaign, EmptyRequest>
 {
     private static readonly Rule<Campaign>[] Rules =
@@ -30,7 +30,7 @@ internal sealed class StartCampaign : EntityAction<Campaign, EmptyRequest>
     public override Task<Refusal?> Execute(Campaign entity, EmptyRequest request, UnitOfWork work) => Task.FromResult<Refusal?>(null);
 }
 
-/// <summary>登记批准; entered again, it corrects what stood there.</summary>
+/// <summary>登记批准. Entering it again corrects the earlier entry.</summary>
 internal sealed class RecordApproval(IUnits units) : EntityAction<Campaign, RecordApproval.Request>
 {
     internal sealed record Request(
@@ -53,7 +53,7 @@ internal sealed class RecordApproval(IUnits units) : EntityAction<Campaign, Reco
     }
 }
 
-/// <summary>登记备案; entered again, it corrects what stood there.</summary>
+/// <summary>登记备案. Entering it again corrects the earlier entry.</summary>
 internal sealed class RecordFiling : EntityAction<Campaign, RecordFiling.Request>
 {
     internal sealed record Request(
@@ -76,7 +76,7 @@ internal sealed class RecordFiling : EntityAction<Campaign, RecordFiling.Request
     }
 }
 
-/// <summary>向社会公布: name, days, approval and these words stand on the public site. Done again, it changes the words.</summary>
+/// <summary>向社会公布: the name, days, approval and this text appear on the public site. Publishing again changes the text.</summary>
 internal sealed class PublishCampaign : EntityAction<Campaign, PublishCampaign.Request>
 {
     internal sealed record Request(long Version, [FormField("公布的检查范围和内容", MaxLength = 2000, Hint = "不要写企业名单和到场的时间")] string Text) : IRequest;

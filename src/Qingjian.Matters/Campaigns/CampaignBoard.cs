@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Campaigns;
 /// <summary>What the page of a campaign draws: rings, the points that the reader may know of, and their problems.</summary>
 internal static class CampaignBoard
 {
-    /// <param name="Quiet">It has to be quiet there now.</param>
+    /// <param name="Quiet">Whether quiet hours apply at the site now.</param>
     internal sealed record Ring(
         string Id,
         string Name,
@@ -20,13 +20,13 @@ internal static class CampaignBoard
         bool Quiet
     );
 
-    /// <param name="SiteId">The nearest site whose ring holds it.</param>
-    /// <param name="Metres">From there.</param>
-    /// <param name="On">Beijing day on which it was looked at.</param>
+    /// <param name="SiteId">The nearest site whose ring contains the point.</param>
+    /// <param name="Metres">Distance from that site.</param>
+    /// <param name="On">Beijing day on which the point was visited.</param>
     internal sealed record Spot(ListCampaigns.Point Point, long Version, string? SiteId, int? Metres, DateOnly? On, DateOnly? PledgedOn);
 
     /// <param name="PointId">Null where its point is not among those shown.</param>
-    /// <param name="InQuietHours">It was entered while it had to be quiet there.</param>
+    /// <param name="InQuietHours">Whether the problem was entered during the site's quiet hours.</param>
     internal sealed record Finding(
         string Id,
         long Version,

@@ -17,7 +17,7 @@ internal sealed class CampaignGuest
     public string? Group { get; set; }
 }
 
-/// <summary>邀请外地人员. Said again of the same person, it changes his group or the number of his certificate.</summary>
+/// <summary>邀请外地人员. Inviting the same person again changes his group or the number of his certificate.</summary>
 internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : EntityAction<Campaign, InviteGuest.Request>
 {
     internal sealed record Request(
@@ -27,7 +27,7 @@ internal sealed class InviteGuest(MattersDb db, IPostHolders holders) : EntityAc
         [FormField<CampaignGuest>(Optional = true, Hint = "他只看到这个组的点位；不选的，看到全部点位")] string? Group = null
     ) : IRequest;
 
-    /// <summary>Those whose posts lie in the area of the campaign, or hold it.</summary>
+    /// <summary>The guest officers whose post's area lies within the area of the campaign, or contains it.</summary>
     public async Task<List<PostHolder>> Offered(Campaign campaign, CancellationToken ct) =>
         [
             .. (await holders.Expected(Role.GuestOfficer, ct))

@@ -18,7 +18,7 @@ internal enum PointState
     [Label("未能检查", Tone.Paused)]
     Missed,
 
-    /// <summary>Does not belong here.</summary>
+    /// <summary>The point does not belong in the campaign.</summary>
     [Label("已移除", Tone.Paused)]
     Removed,
 
@@ -42,7 +42,7 @@ internal sealed class CampaignPoint : IStateful<PointState>, ITellsOfTask, IWith
     public double? Longitude { get; init; }
     public double? Latitude { get; init; }
 
-    /// <summary>The point in whose ring it lies, e.g. the school beside a building site.</summary>
+    /// <summary>The name of the point in whose ring this point lies, e.g. the school beside a building site.</summary>
     public string? Near { get; set; }
     public string? Group { get; set; }
 

@@ -5,8 +5,8 @@ namespace Qingjian.Matters.Campaigns;
 /// <summary>每日统计: how far a campaign is, by day, county and group, and how its rounds compare.</summary>
 internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
 {
-    /// <param name="Done">Looked at.</param>
-    /// <param name="Found">With a problem.</param>
+    /// <param name="Done">Points that were visited.</param>
+    /// <param name="Found">Points with a problem.</param>
     /// <param name="Mended">Problems of the campaign that are closed.</param>
     internal sealed record Totals(string CampaignId, int Points, int Done, int Found, int Problems, int Mended);
 
@@ -68,7 +68,7 @@ internal sealed class CampaignProgress(MattersDb db, IDivisions divisions)
         ));
     }
 
-    /// <summary>The figures of one campaign; with two Beijing days only what was done between them.</summary>
+    /// <summary>The figures of one campaign. Given two Beijing days, only the visits between them count.</summary>
     public async Task<Progress> Of(string id, DateOnly? from, DateOnly? until, CancellationToken ct)
     {
         var points = await db.Set<CampaignPoint>()

@@ -64,7 +64,7 @@ internal static class CorrectCampaign
     }
 }
 
-/// <summary>撤回考点: the points that waited only for its sake wait no longer.</summary>
+/// <summary>撤回考点: removes the waiting points that were listed only because of this site.</summary>
 internal sealed class DropSite(ExamRings rings) : EntityAction<ExamSite, ReasonRequest>
 {
     public override Task<Refusal?> Execute(ExamSite entity, ReasonRequest request, UnitOfWork work)
@@ -74,7 +74,7 @@ internal sealed class DropSite(ExamRings rings) : EntityAction<ExamSite, ReasonR
     }
 }
 
-/// <summary>撤回结果 that was entered at the wrong point: it waits again, and its problem leaves the list.</summary>
+/// <summary>撤回结果 that was entered at the wrong point: the point returns to waiting, and its problem is withdrawn.</summary>
 internal sealed class ReopenPoint(MattersDb db) : EntityAction<CampaignPoint, ReasonRequest>
 {
     public override async Task<Refusal?> Guard(CampaignPoint entity, UnitOfWork work) =>

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Campaigns;
 
-/// <summary>What a survey can come upon.</summary>
+/// <summary>The kinds of source that a survey can discover.</summary>
 internal enum FoundKind
 {
     [Label("入河排污口")]
@@ -16,7 +16,7 @@ internal enum FoundKind
     Site,
 }
 
-/// <summary>登记新发现 on a stretch of a survey (排查): what was found gets a file of its own, and a point with its photo beside the stretch.</summary>
+/// <summary>登记新发现 on a stretch of a survey (排查): the discovered source gets its own file, and a point with its photo is added beside the stretch.</summary>
 internal sealed class DiscoverSource(MattersDb db, ISources sources, IDivisions divisions, FileStore files) : EntityAction<CampaignPoint, DiscoverSource.Request>
 {
     internal sealed record Request(

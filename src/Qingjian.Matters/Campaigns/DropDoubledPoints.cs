@@ -1,6 +1,7 @@
 namespace Qingjian.Matters.Campaigns;
 
-/// <summary>An enterprise whose two files stood in one campaign is visited once: a point that was worked on stays, else the first.</summary>
+/// <summary>When two merged files of an enterprise were both in one campaign, it is visited once: a point that was worked on is kept, or else the
+/// first.</summary>
 [StoredName("DropDoubledPoints", Title = "移除档案合并后重复的点位")]
 internal sealed class DropDoubledPoints(MattersDb db, Workflow<CampaignPoint> workflow) : IHandle<SourcesMerged>
 {
@@ -19,7 +20,7 @@ internal sealed class DropDoubledPoints(MattersDb db, Workflow<CampaignPoint> wo
     }
 }
 
-/// <summary>Another point speaks for the same enterprise.</summary>
+/// <summary>Removes a point because another point covers the same enterprise.</summary>
 internal sealed class DropPoint : EntityAction<CampaignPoint, DropPoint.Why>
 {
     internal sealed record Why(string Reason) : IHasReason;

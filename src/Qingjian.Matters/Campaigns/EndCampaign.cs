@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Campaigns;
 
-/// <summary>结束 with what it came to. Problems go on until each is closed; points that nobody came to say why.</summary>
+/// <summary>结束 with a summary. Problems stay open until each is closed; unvisited points record the reason.</summary>
 internal sealed class EndCampaign(MattersDb db) : EntityAction<Campaign, EndCampaign.Request>
 {
     internal sealed record Request(
@@ -23,7 +23,7 @@ internal sealed class EndCampaign(MattersDb db) : EntityAction<Campaign, EndCamp
     }
 }
 
-/// <summary>The campaign ended before somebody came here.</summary>
+/// <summary>Marks a point as missed because the campaign ended before it was visited.</summary>
 internal sealed class MissPoint : EntityAction<CampaignPoint, MissPoint.For>
 {
     internal sealed record For(string Reason);

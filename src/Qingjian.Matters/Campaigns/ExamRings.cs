@@ -1,16 +1,17 @@
 namespace Qingjian.Matters.Campaigns;
 
-/// <summary>Keeps the points of a campaign true to its rings: what operates within one is listed, and what no ring holds any more waits no longer.</summary>
+/// <summary>Keeps the points of a campaign in line with its rings: enterprises operating within a ring are added, and waiting points outside all rings are
+/// removed.</summary>
 internal sealed class ExamRings(MattersDb db, ISources sources)
 {
-    /// <summary>The sites in use, with those that the running act has added or changed.</summary>
+    /// <summary>The sites in use, including those that the current action has added or changed.</summary>
     public async Task<List<ExamSite>> Sites(string campaignId, CancellationToken ct)
     {
         await db.Set<ExamSite>().Where(each => each.CampaignId == campaignId).LoadAsync(ct);
         return [.. db.Set<ExamSite>().Local.Where(each => each.CampaignId == campaignId && each.State == ExamSiteState.InUse).OrderBy(each => each.Id)];
     }
 
-    /// <summary>Lists what lies within the rings and is not a point yet. What somebody removed stays removed.</summary>
+    /// <summary>Adds the enterprises within the rings that are not points yet. A point that a user removed stays removed.</summary>
     /// <returns>How many were added.</returns>
     public async Task<Outcome<int>> Gather(Campaign campaign, IReadOnlyList<ExamSite> sites, string? group, UnitOfWork work)
     {
@@ -33,8 +34,8 @@ internal sealed class ExamRings(MattersDb db, ISources sources)
         return fresh.Count;
     }
 
-    /// <summary>After a site has been moved, renamed or withdrawn.</summary>
-    /// <param name="name">The name that it had.</param>
+    /// <summary>Updates the points after a site has been moved, renamed or withdrawn.</summary>
+    /// <param name="name">The site's previous name.</param>
     public async Task<Refusal?> Follow(ExamSite site, string name, UnitOfWork work)
     {
         if (await db.FindAsync<Campaign>([site.CampaignId], work.Cancellation) is not { State: not CampaignState.Ended } campaign)
@@ -55,7 +56,7 @@ internal sealed class ExamRings(MattersDb db, ISources sources)
     }
 }
 
-/// <summary>No ring holds the point any more. It is listed anew when one does.</summary>
+/// <summary>Removes a point that no ring contains any more. It is added again when a ring contains it.</summary>
 internal sealed class LeaveRing : EntityAction<CampaignPoint, EmptyRequest>
 {
     public const string Note = "考点改动后不在禁噪范围内";

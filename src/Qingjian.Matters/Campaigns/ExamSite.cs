@@ -32,7 +32,7 @@ internal sealed class ExamSite : IStateful<ExamSiteState>, IWithdrawable
     [FormField("禁噪半径（米）", Min = 50, Max = 5000)]
     public int Radius { get; set; }
 
-    /// <summary>Start of the first paper and end of the last.</summary>
+    /// <summary>Start of the first exam and end of the last.</summary>
     [FormField("开考时间")]
     public DateTimeOffset BeginsAt { get; set; }
 
@@ -60,7 +60,7 @@ internal sealed class ExamSite : IStateful<ExamSiteState>, IWithdrawable
                 .FirstOrDefault()
             : null;
 
-    /// <summary>Hours across midnight hold every night until the exam is over, the others on its days.</summary>
+    /// <summary>Quiet hours that cross midnight apply every night until the exam is over; the others apply only on the exam days.</summary>
     public bool IsQuietAt(DateTimeOffset at)
     {
         var time = TimeOnly.FromDateTime(BeijingTime.ClockOf(at));
@@ -78,7 +78,7 @@ internal static partial class QuietTimes
 {
     public const string Hint = "几段用顿号隔开。跨夜的时段每晚都算，白天的时段只算考试日";
 
-    /// <summary>The hours in one spelling.</summary>
+    /// <summary>Validates the typed hours and returns them in a normalised form.</summary>
     public static Outcome<string> Read(string? typed)
     {
         var spans = In(UserInput.Narrow(typed ?? ""));

@@ -23,7 +23,7 @@ internal sealed class InspectPoint(MattersDb db, ISources sources, MakeTask make
     }
 }
 
-/// <summary>The sealed record of the inspection says how it stands.</summary>
+/// <summary>Sets the result of a point from the sealed record of its inspection.</summary>
 internal sealed class EndPoint : EntityAction<CampaignPoint, Visit>
 {
     public override Task<Refusal?> Execute(CampaignPoint entity, Visit request, UnitOfWork work)

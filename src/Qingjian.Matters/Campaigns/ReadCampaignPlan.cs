@@ -5,8 +5,8 @@ internal static class ReadCampaignPlan
 {
     internal sealed record Guest(string PersonId, string Name, string Unit, string Certificate, string? Group);
 
-    /// <param name="NeedsApproval">It is a campaign of inspections.</param>
-    /// <param name="OfYear">How many of those the bureau has of its own in the year in which this one begins.</param>
+    /// <param name="NeedsApproval">Whether it is an inspection campaign.</param>
+    /// <param name="OfYear">The number of the bureau's own inspection campaigns in the year in which this campaign begins.</param>
     /// <param name="Offered">Who can be invited; none for a reader who invites nobody.</param>
     internal sealed record Plan(
         bool NeedsApproval,

@@ -41,7 +41,7 @@ internal static class RecheckProblem
         return new Begun(task.Id);
     }
 
-    /// <summary>By problem, the latest recheck that the reader may know of. One that was merged into another task is as far as that one.</summary>
+    /// <summary>The latest recheck of each problem that the reader may see. A recheck that was merged into another task shows that task's progress.</summary>
     public static async Task<Dictionary<string, Recheck>> Latest(MattersDb db, string campaignId, CancellationToken ct)
     {
         var tasks = await (

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Campaigns;
 
-/// <summary>重新列入: a point that was removed waits again. Labels and rings do not bring it back by themselves.</summary>
+/// <summary>重新列入: a removed point returns to waiting. Labels and rings do not restore it automatically.</summary>
 internal sealed class RestorePoint(MattersDb db) : EntityAction<CampaignPoint, EmptyRequest>
 {
     public override async Task<Refusal?> Execute(CampaignPoint entity, EmptyRequest request, UnitOfWork work)

@@ -9,7 +9,7 @@ internal sealed record Whereabouts(double Longitude, double Latitude)
 /// <summary>Where tasks lie: at their source, or else where their clue was seen.</summary>
 internal sealed class Sites(MattersDb db, ISources sources)
 {
-    /// <returns>The site of each of these by its source and its clue; null where neither has one.</returns>
+    /// <returns>A function that gives the site for a source and a clue; null where neither has a position.</returns>
     public async Task<Func<string?, string?, Whereabouts?>> Of(IEnumerable<(string? EnterpriseId, string? ClueId)> entities, CancellationToken ct)
     {
         var all = entities.ToList();

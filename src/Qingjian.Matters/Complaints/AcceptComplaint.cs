@@ -2,12 +2,12 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>受理: it becomes a clue, or joins the one that looks into the same already.</summary>
+/// <summary>受理: the complaint becomes a clue, or joins an existing clue about the same matter.</summary>
 internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveComplaint receive, EnterClue entry, SealInformant seal)
     : EntityAction<Complaint, AcceptComplaint.Request>
 {
     /// <param name="Matter">Goes into clue, task and papers, which must not lead to the informant.</param>
-    /// <param name="JoinNumber">Number of a complaint about the same thing, whose clue it joins.</param>
+    /// <param name="JoinNumber">Number of a complaint about the same matter, whose clue this complaint joins.</param>
     internal sealed record Request(
         long Version,
         [FormField<Clue>(Property = nameof(Clue.Content), Hint = "写进线索和检查材料。请删去能认出举报人的内容：姓名、电话、住处、单位")] string Matter,
@@ -65,7 +65,7 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
                     EnterpriseId = firm?.Id,
                     Target = firm?.Name ?? place,
                     Division = firm?.Division ?? entity.Division,
-                    // What the informant wrote of the place may tell who he is.
+                    // The place as the informant wrote it may reveal who he is.
                     Place = place.Length > 0 ? place : Raised.Place(firm, null),
                     Element = entity.Kind.Element(),
                     Content = request.Matter.Trim(),
@@ -83,7 +83,7 @@ internal sealed class AcceptComplaint(MattersDb db, ISources sources, ReceiveCom
         return null;
     }
 
-    // What was concluded earlier says nothing of what somebody has seen since. A case that is on its way, or another authority, still deals with it.
+    // An earlier conclusion says nothing about what was observed since. A clue with a running case, or with another authority, does not count as ended.
     private static bool EndedBefore(Clue clue, DateTimeOffset received) =>
         clue.State is ClueState.Unfounded or ClueState.Dismissed or ClueState.NotFiled or ClueState.Punished && (clue.FindingsAt ?? clue.ReviewedAt) < received;
 }

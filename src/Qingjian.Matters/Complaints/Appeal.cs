@@ -6,7 +6,7 @@ internal enum AppealStage
     [Label("复查")]
     Review,
 
-    /// <summary>Art 36, by the body above that; it is the last word.</summary>
+    /// <summary>Art 36, by the next higher body; its opinion is final.</summary>
     [Label("复核")]
     Recheck,
 }

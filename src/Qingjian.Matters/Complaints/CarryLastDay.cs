@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>After each act on a complaint: its clue and task bear the nearest last day of the orders that still wait for them.</summary>
+/// <summary>After each action on a complaint: its clue and task get the nearest due date of the orders that still wait for them.</summary>
 internal sealed class CarryLastDay(MattersDb db, SealInformant seal, Timetable timetable) : IAfterEachAction<Complaint>
 {
     public async Task Run(Complaint entity, UnitOfWork work)
@@ -12,7 +12,7 @@ internal sealed class CarryLastDay(MattersDb db, SealInformant seal, Timetable t
         await Carry(entity, work);
     }
 
-    /// <summary>Also for the clue that the complaint has just left.</summary>
+    /// <summary>Updates the complaint's clue, and also the clue that it has just left.</summary>
     public async Task Carry(Complaint entity, UnitOfWork work)
     {
         var stored = db.Entry(entity).Property(one => one.ClueId).OriginalValue;
@@ -21,7 +21,7 @@ internal sealed class CarryLastDay(MattersDb db, SealInformant seal, Timetable t
             if (await db.ClueOf(id, work.Cancellation) is not { } clue)
                 continue;
             await db.Set<Complaint>().IgnoreQueryFilters().Where(one => one.ClueId == id && one.OuterDueAt != null).LoadAsync(work.Cancellation);
-            // The act has not led it into its next state yet.
+            // The action has not moved the complaint into its next state yet.
             var nearest = db.Set<Complaint>()
                 .Local.Where(one => one.ClueId == id && one is { OuterDueAt: not null, RepliedAt: null })
                 .Where(one => one.State is ComplaintState.Received or ComplaintState.Accepted)
@@ -48,7 +48,7 @@ internal sealed class CarryLastDay(MattersDb db, SealInformant seal, Timetable t
     }
 }
 
-/// <summary>Clue and task of a complaint that the caller may work on, also where the running act has only just made them.</summary>
+/// <summary>Finds the clue and the task of a complaint that the caller may work on, even if the current action has only just created them.</summary>
 internal static class BehindComplaint
 {
     public static async Task<Clue?> ClueOf(this MattersDb db, string? id, CancellationToken ct) =>

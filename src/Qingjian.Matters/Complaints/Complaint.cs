@@ -76,7 +76,7 @@ internal enum Lasting
     Unsaid,
 }
 
-/// <summary>The way it came.</summary>
+/// <summary>The channel through which a complaint arrived.</summary>
 internal enum Channel
 {
     [Label("网上")]
@@ -113,7 +113,7 @@ internal enum Satisfaction
     Discontent,
 }
 
-/// <summary>信访举报: what somebody complains of, and what became of it. Who he is lies apart (<see cref="Informant"/>).</summary>
+/// <summary>信访举报: what somebody complains of, and what became of it. The informant's identity is stored separately (<see cref="Informant"/>).</summary>
 [SearchIndex(
     nameof(Number),
     nameof(OuterNumber),
@@ -132,7 +132,7 @@ internal sealed class Complaint : IStateful<ComplaintState>, INumbered, IWithdra
     /// <summary>E.g. 演环信访〔2026〕12号.</summary>
     public required string Number { get; init; }
 
-    /// <summary>Shows the state of it to whoever knows this code.</summary>
+    /// <summary>The lookup code; whoever knows it can see the complaint's state.</summary>
     public required string Code { get; init; }
 
     [FormField("所在区县")]
@@ -141,7 +141,7 @@ internal sealed class Complaint : IStateful<ComplaintState>, INumbered, IWithdra
     [FormField("渠道")]
     public Channel Channel { get; init; }
 
-    /// <summary>Number and last instant that the platform gave it from which it came.</summary>
+    /// <summary>The number and the deadline given by the platform that the complaint came from.</summary>
     [FormField("来源编号", MaxLength = 60, Optional = true)]
     public string? OuterNumber { get; init; }
 
@@ -152,7 +152,7 @@ internal sealed class Complaint : IStateful<ComplaintState>, INumbered, IWithdra
     public Nuisance Kind { get; init; }
     public Lasting Lasting { get; init; }
 
-    /// <summary>Like all its texts, without what leads to the informant (<see cref="SealInformant"/>).</summary>
+    /// <summary>Like all texts of a complaint, stored without details that identify the informant (<see cref="SealInformant"/>).</summary>
     [FormField("事发地点")]
     public required string Place { get; set; }
 
@@ -165,7 +165,7 @@ internal sealed class Complaint : IStateful<ComplaintState>, INumbered, IWithdra
     public IReadOnlyList<string> FileIds { get; set; } = [];
     public bool Named { get; init; }
 
-    /// <summary>False for a row of an earlier build that has not been looked at for its informant yet.</summary>
+    /// <summary>False for a row from an earlier build that has not yet been screened for the informant's details.</summary>
     public bool Screened { get; init; } = true;
 
     [FormField("收到时间")]
@@ -187,7 +187,7 @@ internal sealed class Complaint : IStateful<ComplaintState>, INumbered, IWithdra
     public string? EnterpriseId { get; set; }
     public string? EnterpriseName { get; set; }
 
-    /// <summary>What looks into it; several complaints about one thing share it.</summary>
+    /// <summary>The clue under which the complaint is investigated; several complaints about one matter share it.</summary>
     public string? ClueId { get; set; }
 
     /// <summary>The authority that answers it instead.</summary>
@@ -201,14 +201,14 @@ internal sealed class Complaint : IStateful<ComplaintState>, INumbered, IWithdra
     public Satisfaction? Satisfaction { get; set; }
     public string? Remark { get; set; }
 
-    /// <summary>What came of talking to an informant who was not content.</summary>
+    /// <summary>The result of calling back a dissatisfied informant.</summary>
     [FormField("回访情况", MaxLength = 1000)]
     public string? CalledBack { get; set; }
 
     /// <summary>Beijing day on which it was imported from the time before this program; null for one that began here.</summary>
     public DateOnly? ImportedOn { get; init; }
 
-    /// <summary>It was found to be true, as its reply or its imported row says. Where neither does, its clue tells.</summary>
+    /// <summary>Whether the complaint proved true, according to its reply or its imported row. If neither says, its clue decides.</summary>
     [FormField("是否属实")]
     public bool? Proved { get; set; }
 
@@ -220,7 +220,7 @@ internal sealed class Complaint : IStateful<ComplaintState>, INumbered, IWithdra
     public ComplaintState State { get; set; }
     public long Version { get; set; }
 
-    /// <summary>The earlier of the law's last moment and that of the platform it came from.</summary>
+    /// <summary>The earlier of the statutory deadline and the deadline of the originating platform.</summary>
     public DateTimeOffset? DueAt { get; set; }
 
     public Appeal? OpenAppeal => Appeals is [.., { ToldOn: null } open] ? open : null;

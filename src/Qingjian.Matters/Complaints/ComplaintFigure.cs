@@ -2,13 +2,13 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>What complaints are counted by. The monthly table, the rates and the list's filter ask the same condition.</summary>
+/// <summary>The figures by which complaints are counted. The monthly table, the rates and the list's filter use the same conditions.</summary>
 internal enum ComplaintFigure
 {
     [Label("已受理")]
     Accepted,
 
-    /// <summary>With the answer that it is declined, or another authority's.</summary>
+    /// <summary>Includes complaints that were declined or forwarded to another authority.</summary>
     [Label("已办结")]
     Replied,
 
@@ -29,7 +29,7 @@ internal enum ComplaintFigure
 /// <summary>The condition of each figure.</summary>
 internal static class ComplaintFigures
 {
-    /// <summary>Whether it is true says whoever replies; until then the visit does.</summary>
+    /// <summary>The reply decides whether a complaint is true; until there is a reply, the result of the visit does.</summary>
     public static IQueryable<Complaint> Having(this IQueryable<Complaint> rows, ComplaintFigure? figure, MattersDb db)
     {
         var (now, looked) = (db.Now, db.Clues.Where(clue => clue.Findings != null));

@@ -36,8 +36,7 @@ internal static partial class ComplaintKinds
             _ => "other",
         };
 
-    /// <summary>The kinds that the name of a class means, in its order. What is complained of stands last, behind where it comes from: 水泵噪声 is
-    /// noise.</summary>
+    /// <summary>The kinds that the name of a class means, in order. The nuisance comes last, after its origin: 水泵噪声 is noise.</summary>
     public static List<Nuisance> OfClass(string typed) =>
         [
             .. Parts(typed)
@@ -47,11 +46,11 @@ internal static partial class ComplaintKinds
                 .Distinct(),
         ];
 
-    /// <summary>Whether a word of a kind stands in it at all, be it denied.</summary>
+    /// <summary>Whether the text contains any word of a kind, even a negated one.</summary>
     public static bool IsTouched(string typed) =>
         Parts(typed).Any(part => Named.Any(each => each.Words.Any(word => part.Contains(word, StringComparison.Ordinal))));
 
-    /// <summary>The kind of what somebody tells; null unless he names exactly one. Single letters say too little there: 水 may be a puddle.</summary>
+    /// <summary>The kind that a free description names; null unless it names exactly one. Single characters are too vague there: 水 may be a puddle.</summary>
     public static Nuisance? OfStory(string told)
     {
         var text = Plain(told);

@@ -25,7 +25,7 @@ internal sealed class ComplaintProgress(
         MaxDaysShown = 31;
 
     /// <param name="MayReview">The caller's reply passes its findings and closes it.</param>
-    /// <param name="MaySendBack">He can have the officers go again.</param>
+    /// <param name="MaySendBack">The caller can send the officers out again.</param>
     /// <param name="Unsigned">Whose signature its approval form lacks, as a sentence.</param>
     internal sealed record Sent(
         string Id,
@@ -46,7 +46,7 @@ internal sealed class ComplaintProgress(
     );
 
     /// <param name="Path">Page of the record, or of the task where nobody went.</param>
-    /// <param name="At">When the visit began; for a check from the desk, when it was reported.</param>
+    /// <param name="At">When the visit began; for an off-site check, when it was reported.</param>
     /// <param name="Asked">Questions of the checklist that were answered; <paramref name="Faults"/> are those that showed something.</param>
     internal sealed record Seen(
         string Path,
@@ -71,12 +71,12 @@ internal sealed class ComplaintProgress(
     internal sealed record EarlierVisit(string TaskId, DateTimeOffset At, IReadOnlyList<string> Crew, bool Found, string Findings);
 
     /// <param name="Element">Chinese word for the element of its kind.</param>
-    /// <param name="FeedbackBy">When officers would have to report, while nobody is sent.</param>
+    /// <param name="FeedbackBy">When officers would have to report; set only while no task exists.</param>
     /// <param name="ReplyBy">When the reply should leave so as to be in time.</param>
-    /// <param name="RestDays">Those from its receipt to its last day.</param>
+    /// <param name="RestDays">The non-working days from its receipt to its last day.</param>
     /// <param name="FilingDue">Last day to decide on filing, while that is open.</param>
     /// <param name="Earlier">Complaints of the half year before it about the same enterprise or place, the latest first.</param>
-    /// <param name="Together">Others that wait for the same reply.</param>
+    /// <param name="Together">Other complaints that wait for the same reply.</param>
     /// <param name="Receipt">What the hotline is told of the acceptance.</param>
     /// <param name="Draft">Null until there is something to reply.</param>
     /// <param name="SiteOrder">The order that was served on the visit.</param>
@@ -106,7 +106,7 @@ internal sealed class ComplaintProgress(
             ? await progress.Of(one, ct)
             : Refusal.NotFound;
 
-    /// <summary>The latest visit to an enterprise that has reported, but for one task.</summary>
+    /// <summary>The latest reported visit to an enterprise, excluding one task.</summary>
     public static async Task<EarlierVisit?> LastVisit(MattersDb db, string? firm, string? but, CancellationToken ct) =>
         firm is not null
         && await db
@@ -149,7 +149,7 @@ internal sealed class ComplaintProgress(
         ReplyDraft? draft = null;
         if (one.State == ComplaintState.Accepted && clue?.State is not (ClueState.Registered or ClueState.Verified or ClueState.Inspecting))
         {
-            // Whoever belongs to a secret case reads its steps here; the informant does not.
+            // Members of a secret case can read its steps here, but the draft for the informant omits them.
             var secret = clue is null || await db.IsSealedFrom(clue.Id, "public", ct);
             var (mask, _) = await seal.Recall(one, one.EnterpriseId, ct);
             string[] people = record is null

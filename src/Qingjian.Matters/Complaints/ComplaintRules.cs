@@ -37,7 +37,7 @@ internal sealed class ComplaintRules(MattersDb db, IDivisions divisions)
             .. Days,
         ];
 
-    /// <summary>An import looks all its numbers up at once, and leaves a known row out instead of refusing it.</summary>
+    /// <summary>Refuses a hotline order that is already registered. An import instead looks all its numbers up at once and skips known rows.</summary>
     public Rule<(Channel Channel, string? Number, string? Id)> Once =>
         new("complaint-known", "同一个工单只登记一次", "", async it =>
             it.Number is not null && await Same(it.Channel, it.Number, it.Id) is { } known ? $"这个工单已经登记为{known}。" : null

@@ -23,12 +23,12 @@ internal static class ComplaintTable
     );
 
     /// <param name="From">Its first day.</param>
-    /// <param name="Unknown">None of its days is on record, so its noughts say nothing.</param>
-    /// <param name="Partial">Too few are to compare it with another.</param>
+    /// <param name="Unknown">None of the period's days is on record, so its zeros mean nothing.</param>
+    /// <param name="Partial">Too few of the month's days are on record to compare it with another month.</param>
     internal sealed record Month(DateOnly From, int Received, int Overdue, bool Unknown, bool Partial);
 
     /// <param name="Trend">The twelve months up to the end of the period.</param>
-    /// <param name="Unknown">None of its days is on record, so its noughts say nothing.</param>
+    /// <param name="Unknown">None of the period's days is on record, so its zeros mean nothing.</param>
     /// <param name="Incomplete">Says which of its days are on record; null where all are.</param>
     internal sealed record Table(DateOnly From, DateOnly To, IReadOnlyList<Line> Lines, IReadOnlyList<Month> Trend, bool Unknown, string? Incomplete);
 
@@ -107,7 +107,7 @@ internal static class ComplaintTable
     private static Task<KnownDays?> Known(ListQuery query, MattersDb db, IKnownDays days, CancellationToken ct) =>
         days.Of("Complaint", query, async slice => (await Rows(db, slice).Select(one => one.ReceivedAt).ToListAsync(ct)).Select(BeijingTime.DayOf), ct);
 
-    // Unasked it is the present month. Days that have not come are no part of it, so that a running month does not pass for a whole one.
+    // The period defaults to the present month. Future days are cut off, so that a running month is not mistaken for a whole one.
     private static ListQuery Period(ListQuery query, DateOnly today)
     {
         var from = query.From is { Year: >= 1990 and <= 2100 } first ? first : FirstOf(query.To is { Year: >= 1990 and <= 2100 } only ? only : today);

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>Open complaints on the map, where their informants marked them. A mark may be a home, so only who reads complaints sees it.</summary>
+/// <summary>Open complaints on the map, where their informants marked them. A mark may be a home, so only readers of complaints see it.</summary>
 internal sealed class ComplaintsOnMap(MattersDb db) : IMapLayer
 {
     public string Key => "complaints";

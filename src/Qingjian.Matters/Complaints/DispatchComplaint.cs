@@ -3,13 +3,13 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>受理并派发: accepts it, verifies its clue, and sends two officers. Each is the act that a person would take alone, all in one commit. On a
-/// complaint that was accepted before, or whose task came back, it takes the steps that are left.</summary>
+/// <summary>受理并派发: accepts the complaint, verifies its clue, and sends two officers. Each is the action that a user would take separately, all in one commit.
+/// On a complaint that was accepted before, or whose task came back, only the remaining actions are run.</summary>
 internal sealed class DispatchComplaint(MattersDb db, AcceptComplaint accept, CarryLastDay lastDay, Timetable timetable, SealInformant seal, TaskRules rules)
     : EntityAction<Complaint, DispatchComplaint.Request>
 {
     /// <param name="Lead">Person id of the leading officer.</param>
-    /// <param name="Matter">As at acceptance, like enterprise and place; not read once it is accepted.</param>
+    /// <param name="Matter">As for acceptance. Like the enterprise and the place, it is ignored once the complaint is accepted.</param>
     /// <param name="VisitOn">Beijing day of the visit; null means today.</param>
     /// <param name="FeedbackBy">When the officers report; null counts it back from the hotline's last day.</param>
     /// <param name="Matters">Codes of the catalogue of matters, whose questions join the checklist.</param>

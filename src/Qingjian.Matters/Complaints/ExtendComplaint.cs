@@ -26,7 +26,7 @@ internal sealed class ExtendComplaint(ReceiveComplaint receive, MattersDb db, IP
         return null;
     }
 
-    // He is one of the two officers who look into it.
+    // Whether the caller is one of the two officers who investigate the complaint.
     private Task<bool> IsHis(Complaint entity, UnitOfWork work)
     {
         var (me, sent) = (work.Caller.PersonId, db.Clues.Where(clue => clue.Id == entity.ClueId).Select(clue => clue.TaskId));

@@ -3,7 +3,7 @@ using Qingjian.Platform.Files.PublicUpload;
 
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>The informant, by his code: reads what became of his complaint, adds pictures and films, rates the reply.</summary>
+/// <summary>What the informant can do with his code: read the progress of his complaint, add pictures and videos, and rate the reply.</summary>
 internal static class FollowComplaint
 {
     /// <summary>Pictures and films of one complaint.</summary>
@@ -11,7 +11,7 @@ internal static class FollowComplaint
 
     /// <param name="Seen">Officers have been there.</param>
     /// <param name="ReviewBy">Last day to ask for 复查, after that for 复核.</param>
-    /// <param name="Reward">What the informant may fetch; null for nothing.</param>
+    /// <param name="Reward">The reward that the informant may collect; null for none.</param>
     internal sealed record Followed(
         string Number,
         Nuisance Kind,
@@ -107,7 +107,7 @@ internal static class FollowComplaint
             return Refusal.NotFound;
         if (found.FileIds.Count >= MaxFiles)
             return Refusal.Of("complaint-files", $"一件投诉最多附{MaxFiles}个文件。");
-        // All that can refuse is asked before.
+        // All checks that can refuse run before the file is stored.
         var workflow = system.GetRequiredService<Workflow<Complaint>>();
         if ((Unwanted(file.ContentType) ?? await workflow.StateRefusal<AddToComplaint>(found, ct)) is { } said)
             return said;
@@ -120,7 +120,7 @@ internal static class FollowComplaint
         await strangers.Note(kept, CancellationToken.None);
         try
         {
-            // It is finished also for a sender who has hung up.
+            // The upload is completed even if the sender has disconnected.
             await system.GetRequiredService<InformantFiles>().Seal(kept, found.FileIds.Count, CancellationToken.None);
             if (await workflow.Run<AddToComplaint, AddToComplaint.Further>(found, new(kept.Id, file.FileName), CancellationToken.None) is { } refused)
                 return refused;

@@ -22,7 +22,7 @@ internal sealed class ForwardComplaint(MattersDb db) : EntityAction<Complaint, F
     {
         (entity.ForwardedTo, entity.Reply, entity.RepliedAt) = (request.To.Trim(), request.Reply.Trim(), work.Now);
         work.AddHistory($"转{entity.ForwardedTo}").WithReason(request.Reply);
-        // The clue goes along, unless others complain of the same.
+        // The clue is transferred too, unless another accepted complaint shares it.
         if (await db.Clues.IgnoreQueryFilters().FirstOrDefaultAsync(clue => clue.Id == entity.ClueId, work.Cancellation) is not { } clue)
             return null;
         if (await db.Set<Complaint>().AnyAsync(each => each.ClueId == clue.Id && each.Id != entity.Id && each.State == ComplaintState.Accepted, work.Cancellation))

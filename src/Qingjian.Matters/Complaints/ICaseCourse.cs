@@ -1,9 +1,9 @@
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>How far the case has come that a complaint led to; the room of cases answers. Scoped to the caller.</summary>
+/// <summary>The progress of the case that a complaint led to; implemented by the cases module. Scoped to the caller.</summary>
 internal interface ICaseCourse
 {
-    /// <summary>Null for a case that is unknown or foreign.</summary>
+    /// <summary>Null for a case that is unknown or outside the caller's scope.</summary>
     Task<CaseCourse?> Of(string caseId, CancellationToken ct);
 
     /// <summary>The latest order that was served on a visit and is not revoked; null for none.</summary>

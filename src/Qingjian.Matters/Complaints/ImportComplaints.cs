@@ -3,8 +3,8 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>Orders of 12345 and other hotlines as their table. Names and telephones of callers are no columns of it: rows wait unsealed until they are taken
-/// in, and the hotline calls back itself.</summary>
+/// <summary>Imports a table of orders from 12345 and other hotlines. It has no columns for callers' names and telephones, because rows are stored unsealed
+/// until they are imported, and the hotline calls back itself.</summary>
 internal sealed class ImportComplaints(
     MattersDb db,
     IDivisions divisions,

@@ -6,7 +6,7 @@ internal static partial class InspectorateNumber
 {
     public const string Why = "没有填写，按督察组的受理编号。";
 
-    /// <summary>The day on which it was taken; null for any other number.</summary>
+    /// <summary>The day on which the inspectorate received the complaint; null for any other number.</summary>
     public static DateOnly? DayOf(string number) =>
         Form().Match(UserInput.NameKey(number)) is { Success: true } found
         && DateOnly.TryParseExact(found.Groups["day"].Value, "yyyyMMdd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)

@@ -48,8 +48,8 @@ internal static class ListComplaints
         public string? County { get; init; }
     }
 
-    /// <param name="County">Six digits: those of this very code, which for a city are the ones without a county.</param>
-    /// <param name="TaskId">Those that this task looks into.</param>
+    /// <param name="County">A six-digit division code. The code of a city matches the complaints that have no county.</param>
+    /// <param name="TaskId">Selects the complaints that this task investigates.</param>
     internal sealed record Filter(
         [Offered("问题类别")] Word<Nuisance>? Kind = null,
         [Offered("渠道")] Word<Channel>? Channel = null,
@@ -60,8 +60,8 @@ internal static class ListComplaints
         string? TaskId = null
     );
 
-    /// <param name="Like">Others that seem to be about the same.</param>
-    /// <param name="Clue">What looks into it.</param>
+    /// <param name="Like">Other complaints that seem to concern the same matter.</param>
+    /// <param name="Clue">The clue under which it is investigated.</param>
     internal sealed record Beside(IReadOnlyList<FileLine> Files, IReadOnlyList<Similar> Like, ClueLine? Clue, RewardLine? Reward)
     {
         /// <summary>Something in its texts or in the names of its files is hidden.</summary>
@@ -92,7 +92,7 @@ internal static class ListComplaints
 
     /// <summary>Rates of a period: what came in, how much was answered in time, what people said of it, and where it clusters.</summary>
     /// <param name="InTime">Answered by their last moment, of those whose moment has passed or that were answered.</param>
-    /// <param name="Proved">Of those looked into.</param>
+    /// <param name="Proved">Complaints that proved true, among those investigated.</param>
     internal sealed record Rates(int Received, int Answered, int Due, int InTime, int Looked, int Proved, int Rated, int Content, IReadOnlyList<Spot> Spots);
 
     /// <param name="Count">Complaints about the same enterprise or place.</param>
@@ -102,7 +102,7 @@ internal static class ListComplaints
     {
         ToRows = Listed,
         Topic = "complaints",
-        // Those of the search index, which lacks ProvedAs.
+        // The same fields as the search index, which lacks ProvedAs.
         Texts =
         [
             each => each.Place,
@@ -115,7 +115,7 @@ internal static class ListComplaints
         ],
         Orders =
         {
-            // What is open by its last day, then all others from the latest on. Instants are stored as numbers.
+            // Open complaints by their deadline, then all others, newest first. Instants are stored as numbers.
             ["pressing"] = each =>
                 each.State == ComplaintState.Received || each.State == ComplaintState.Accepted
                     ? (long)(object)(each.DueAt ?? each.AcceptBy)

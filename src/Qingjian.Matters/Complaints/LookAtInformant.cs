@@ -3,10 +3,11 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>查看举报人: for a stated purpose, on the time line for good. Whoever investigates the matter does not learn it (法典 art 146).</summary>
+/// <summary>查看举报人: for a stated purpose, and recorded permanently in the history. Whoever investigates the matter does not learn who the informant is (法典 art
+/// 146).</summary>
 internal sealed class LookAtInformant(MattersDb db, SecretBox secrets) : EntityAction<Complaint, ReasonRequest>
 {
-    /// <param name="Words">The texts in which something was hidden, as they came.</param>
+    /// <param name="Words">The original wording of the texts in which something was masked.</param>
     internal sealed record Person(string Name, string Phone, IReadOnlyList<OriginalWords> Words);
 
     public static void Map(RouteGroupBuilder complaints)

@@ -8,7 +8,7 @@ internal static class NoteSecrecy
     public static void Map(RouteGroupBuilder complaints) =>
         complaints.MapPost("/{id}/secrecy", Handle).Requires(Permission.TriageClues).WithSummary("记下举报人要求保密或者奖励");
 
-    /// <summary>With the next commit.</summary>
+    /// <summary>Records the request, which is saved with the next commit.</summary>
     public static void Keep(MattersDb db, string id) => db.KeepSealed(id, "举报人的要求", "要求保密或者奖励");
 
     private static async Task<Refusal?> Handle(string id, MattersDb db, CancellationToken ct)

@@ -20,14 +20,14 @@ internal enum OrderPart
     Title,
     Story,
 
-    /// <summary>What the caller wants, or whom he complains of. Behind the story it is a part of it.</summary>
+    /// <summary>What the caller wants, or whom he complains of. After the story, it counts as part of the story.</summary>
     Addition,
     Channel,
     Unread,
 }
 
 /// <param name="Label">Empty for a text without one.</param>
-/// <param name="Inline">It goes on in the line of the field before it, behind a comma or the like.</param>
+/// <param name="Inline">The field continues on the line of the previous field, after a comma or the like.</param>
 internal sealed record OrderField(string Label, string Value, bool Inline = false)
 {
     public OrderPart Part { get; } = OrderFields.PartOf(Label);
@@ -40,7 +40,7 @@ internal static partial class OrderFields
             "(?:(?:来电|来话|诉求|反映|投诉|举报|信访|求助|来信|来访|写信|留言|报料|报案|联系|提交)[人者]|(?:来电|诉求)?(?:市民|群众)|服务对象|客户|用户|网民|网友)",
         Time = "(?:时间|日期)";
 
-    // The first that fits holds.
+    // The first pattern that matches decides.
     private static readonly (OrderPart Part, Regex Label)[] Parts =
     [
         .. new (OrderPart Part, string Label)[]
@@ -161,7 +161,7 @@ internal static partial class OrderFields
             }
             else if (!IsKnown(label))
             {
-                // Nothing stands between a value and the next label.
+                // A value may run straight into the next label, with no separator.
                 if (
                     !beginsLine
                     && mark.Groups["run"].Success
@@ -223,7 +223,7 @@ internal static partial class OrderFields
     [GeneratedRegex("(?:反映|反应|(?<![名昵简])称|表示|说|如下|[一二三四五]是|投诉|举报|发现|在于|包括|例如|问题[是有]?)$")]
     private static partial Regex Speech();
 
-    // Not that between a day and its time.
+    // White space, except between a day and its time.
     [GeneratedRegex(@"\s+(?![0-9]{1,2}:[0-9]{2})")]
     private static partial Regex Blank();
 }

@@ -22,10 +22,10 @@ internal sealed partial class ProposeDispatch(
         MaxSuspects = 3,
         ShortName = 4;
 
-    /// <summary>Asked for in place of an enterprise where it is left to the visit.</summary>
+    /// <summary>Sent instead of an enterprise id when the visit is to identify the enterprise.</summary>
     private const string NoFirm = "none";
 
-    /// <param name="Why">What points at it.</param>
+    /// <param name="Why">The evidence that points to this enterprise.</param>
     /// <param name="Likely">It is the only one that the complaint names, or that earlier complaints of this place were about.</param>
     internal sealed record Suspect(string Id, string Name, string Why, bool Likely, double? Longitude, double? Latitude);
 
@@ -38,11 +38,11 @@ internal sealed partial class ProposeDispatch(
         public static Running Of(Complaint one) => new(one.Id, one.Number, ListComplaints.GistOf(one.Text), one.ClueId, one.State);
     }
 
-    /// <param name="EnterpriseId">The one that the rest is worked out for.</param>
+    /// <param name="EnterpriseId">The enterprise for which the rest of the proposal is calculated.</param>
     /// <param name="Matter">The complaint without what its writer says of himself.</param>
     /// <param name="Officers">Who may go on the day; the first two are proposed.</param>
-    /// <param name="Checklist">That of the enterprise's industry.</param>
-    /// <param name="Matters">What may be asked besides.</param>
+    /// <param name="Checklist">The checklist of the enterprise's industry.</param>
+    /// <param name="Matters">Further matters whose questions may be added.</param>
     internal sealed record Proposal(
         IReadOnlyList<Suspect> Suspects,
         string? EnterpriseId,
@@ -73,7 +73,7 @@ internal sealed partial class ProposeDispatch(
             ? await propose.For(one, enterpriseId, on is { Year: <= 2100 } day && day > db.Today ? day : db.Today, ct)
             : Refusal.NotFound;
 
-    /// <summary>A hotline begins with who has called, as in 市民某某来电反映：. What is wrong stands behind that.</summary>
+    /// <summary>Removes the opening in which a hotline says who called, as in 市民某某来电反映：. The complaint follows it.</summary>
     internal static string WithoutOpening(string text) => Opening().Replace(text, "");
 
     /// <summary>Clauses in which the writer speaks of himself or his home are left out: the words go into the task and its papers.</summary>

@@ -2,14 +2,15 @@ using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>Reads an order that was copied from a hotline's platform, by the labels in it. What is not sure stays empty, and nothing is kept.</summary>
+/// <summary>Reads an order that was copied from a hotline's platform, by the labels in it. Uncertain fields stay empty, and nothing is stored.</summary>
 internal static partial class ReadOrderText
 {
     internal sealed record Request([FormField("工单原文", MaxLength = 10_000)] string Text);
 
     /// <param name="Notes">What stood there and could not be read.</param>
     /// <param name="Secret">The caller has asked for secrecy or a reward.</param>
-    /// <param name="Unsure">What may belong to the story and may tell of the caller. It is in no field until a person has said which; null for none.</param>
+    /// <param name="Unsure">Text that may belong to the story but may identify the caller. It goes into no field until a person has decided; null for
+    /// none.</param>
     internal sealed record Order(
         Channel? Channel,
         string? OuterNumber,
@@ -51,7 +52,7 @@ internal static partial class ReadOrderText
         var (text, place) = (StoryOf(all, unsure) ?? Line(OrderPart.Title), Line(OrderPart.Place));
         if (place is null && fields.FindIndex(field => field.Part == OrderPart.Address) is >= 0 and var address)
         {
-            // Beside the caller it is as often his home.
+            // An address next to the caller's details is just as often his home.
             if (
                 address > 0
                 && fields[address - 1].Part is OrderPart.Name or OrderPart.Phone or OrderPart.Unknown or OrderPart.Unread
@@ -131,12 +132,12 @@ internal static partial class ReadOrderText
         }
     }
 
-    // Only what is surely the story goes into it. What may be a part of it is left to a person.
+    // Only text that certainly belongs to the story goes into it. Uncertain parts are left to a person.
     private static string? StoryOf(List<OrderField> fields, List<UnsurePiece> unsure)
     {
         var told = fields.Where(field => field is { Part: OrderPart.Story, Value.Length: > 0 }).MinBy(field => field.Label.Length > 2 ? 0 : 1);
         told ??= fields.Find(field => field is { Label: "市民诉求" or "主要诉求" or "具体诉求" or "诉求", Value.Length: > 0 });
-        // The cells of a row that did not fit its headings are no such text.
+        // An unlabelled opening text can be the story, but the cells of a row that did not fit its headings cannot.
         if (told is null && fields is [{ Label: "", Value.Length: > 0 } first, .. var rest] && rest.TrueForAll(field => field.Label.Length > 0))
             told = rest.Count == 0 || Pieces(first.Value).Exists(IsSentence) ? first : null;
         if (told is null)
@@ -145,7 +146,7 @@ internal static partial class ReadOrderText
             return null;
         }
         var at = fields.FindIndex(field => ReferenceEquals(field, told));
-        // The values of labels without one may stand before the story's own.
+        // If the previous label has no value, the story's text may begin with the values of earlier labels.
         var story = Sentences(told, beginsSurely: told.Label.Length > 0 && !(at > 1 && fields[at - 1].Value.Length == 0), unsure);
         var adjoins = true;
         foreach (var field in fields.Skip(at + 1))

@@ -33,7 +33,7 @@ internal sealed class ReceiveComplaint(
         public bool Secret { get; init; }
     }
 
-    /// <summary>The bureau that a complaint about a place goes to; null where this house has none.</summary>
+    /// <summary>The bureau that a complaint about a place goes to; null where this installation has none.</summary>
     public Task<OrganisationCard?> DeskOf(string division, CancellationToken ct) =>
         divisions.Find(division) is null ? Task.FromResult<OrganisationCard?>(null) : officers.OrganisationFor(division, OrganisationKind.Bureau, ct);
 
@@ -57,7 +57,7 @@ internal sealed class ReceiveComplaint(
         return complaint;
     }
 
-    /// <summary>The complaint with its number, for an import that commits it itself.</summary>
+    /// <summary>Builds the complaint with its number without committing it, for an import that commits by itself.</summary>
     public async Task<Complaint> Make(What what, CancellationToken ct)
     {
         var mask = await masks.Of((what.Name, what.Phone), null, what.FileIds, [what.Text, what.Place], ct);
@@ -102,7 +102,7 @@ internal sealed class ReceiveComplaint(
         return SealInformant.Texts(db, complaint, mask);
     }
 
-    /// <summary>Open complaints of the last 90 days about the same: the enterprise, or the kind within 500 metres. A suggestion only.</summary>
+    /// <summary>Complaints of the last 90 days about the same matter: the same enterprise, or the same kind within 500 metres. A suggestion only.</summary>
     public async Task<IReadOnlyList<(Complaint Complaint, int? Metres)>> Like(Complaint one, CancellationToken ct, int days = 90)
     {
         var since = one.ReceivedAt.AddDays(-days);

@@ -2,7 +2,7 @@ using Qingjian.Platform.Files.PublicUpload;
 
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>What strangers uploaded to a complaint that was declined is removed after a term.</summary>
+/// <summary>Removes the files that the public uploaded to a declined complaint after a retention period.</summary>
 [Job("删除不予受理的举报所附的文件")]
 internal sealed class RemoveDeclinedFiles(MattersDb db, Workflow<Complaint> workflow, PublicUploads strangers, IOptions<PublicUploadOptions> options) : IRecurringJob
 {
@@ -20,7 +20,7 @@ internal sealed class RemoveDeclinedFiles(MattersDb db, Workflow<Complaint> work
         foreach (var one in declined)
             if (await strangers.Removable(one.FileIds, ct) is { Count: > 0 } ids)
             {
-                // Given up first, so that none is forgotten; those that a complaint still names stay.
+                // The files are released first, so that none is forgotten; those that a complaint still references are kept.
                 await strangers.GiveUp(ids, ct);
                 await workflow.RunOnEach<DetachFiles, DetachFiles.These>([one.Id], entity => entity.RepliedAt <= before ? new(ids) : null, ct);
             }
@@ -28,7 +28,7 @@ internal sealed class RemoveDeclinedFiles(MattersDb db, Workflow<Complaint> work
     }
 }
 
-/// <summary>The complaint lets go of files, and says so.</summary>
+/// <summary>Detaches files from the complaint and records that in its history.</summary>
 internal sealed class DetachFiles : EntityAction<Complaint, DetachFiles.These>
 {
     internal sealed record These(IReadOnlyList<string> Ids);

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>撤销不予受理: it waits to be accepted again, by the day that it had, and keeps the files that it still has.</summary>
+/// <summary>撤销不予受理: the complaint awaits acceptance again, with its original deadline and its remaining files.</summary>
 internal sealed class ReopenComplaint : EntityAction<Complaint, ReasonRequest>
 {
     public override Task<bool> IsOffered(Complaint entity, UnitOfWork work) => Task.FromResult(entity.ImportedOn is null);

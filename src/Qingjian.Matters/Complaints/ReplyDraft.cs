@@ -7,14 +7,14 @@ namespace Qingjian.Matters.Complaints;
 /// <summary>The reply as it follows from what was recorded, each statement with its source. A part of which nothing is recorded is left out. Whether the
 /// complaint was true is no part of it: whoever replies says so.</summary>
 /// <param name="Opening">The first sentence.</param>
-/// <param name="General">The same without the day of this complaint, for a reply to several.</param>
+/// <param name="General">The first sentence without the day of this complaint, for a reply to several.</param>
 /// <param name="Signed">The bureau.</param>
 internal sealed partial record ReplyDraft(string Opening, string General, IReadOnlyList<ReplyDraft.Part> Parts, string Signed)
 {
     /// <param name="Head">核查情况, 处理情况 or 下一步工作.</param>
     internal sealed record Part(string Head, IReadOnlyList<Piece> Pieces);
 
-    /// <param name="Source">What the words were taken from, with its page in <paramref name="Path"/>; null for those that only join others.</param>
+    /// <param name="Source">The record that the words come from, with its page in <paramref name="Path"/>; null for connecting words.</param>
     internal sealed record Piece(string Text, string? Source = null, string? Path = null);
 
     /// <summary>What is on record.</summary>
@@ -48,7 +48,7 @@ internal sealed partial record ReplyDraft(string Opening, string General, IReadO
         string Told(string text) => ForOutsiders(withoutPeople(text));
     }
 
-    /// <summary>Officers also note what they propose and plan. That is not decided, and is left out.</summary>
+    /// <summary>Removes the clauses in which officers note proposals and plans, which are not decided yet.</summary>
     public static string ForOutsiders(string text) =>
         string.Concat(Clause().Matches(text).Select(clause => clause.Value).Where(clause => !Internal().IsMatch(clause)))
             .ReplaceLineEndings("")
@@ -112,7 +112,7 @@ internal sealed partial record ReplyDraft(string Opening, string General, IReadO
             && said.Length <= demand.Length + "责令被检查人".Length;
     }
 
-    // Only what the bureau is bound to by an order that it gave; never the day.
+    // Promises only what an order of the bureau obliges it to do, and never names the day.
     private static IEnumerable<Piece> Ahead(Known known) =>
         known.Order is { ReinspectedOn: null } order ? [new("我局将对"), new("改正情况", "责令改正决定书", $"/papers/{order.PaperId}"), new("进行复查。")]
         : known.Problems.FirstOrDefault(problem => problem is { By: not null, State: not ProblemState.Closed }) is { } open

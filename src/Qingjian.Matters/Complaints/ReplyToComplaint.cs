@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>答复 once it was looked into; the others about the same thing may be answered with it.</summary>
+/// <summary>答复 once the complaint was investigated; other complaints about the same matter may be answered with it.</summary>
 internal sealed class ReplyToComplaint(MattersDb db) : EntityAction<Complaint, ReplyToComplaint.Request>
 {
     /// <param name="Proved">Whether it was true; null leaves that to the visit.</param>
@@ -33,7 +33,7 @@ internal sealed class ReplyToComplaint(MattersDb db) : EntityAction<Complaint, R
     {
         (entity.Reply, entity.RepliedAt) = (request.Reply.Trim(), work.Now);
         entity.Proved = request.Proved ?? entity.Proved;
-        // The words stay on the complaint, where they are corrected.
+        // The reply text is stored only on the complaint, where it can be corrected.
         if (await db.Clues.FirstOrDefaultAsync(each => each.Id == entity.ClueId, work.Cancellation) is { Reply: null } clue)
             clue.Tell($"已答复，见举报件{entity.Number}。", work);
         if (request.TaskVersion is { } read && await Review(entity, read, work) is { } unreviewed)

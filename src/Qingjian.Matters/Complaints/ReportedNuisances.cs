@@ -2,7 +2,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>Answers other rooms about complaints.</summary>
+/// <summary>Answers other modules' queries about complaints.</summary>
 internal sealed class ReportedNuisances(MattersDb db) : INuisances
 {
     public async Task<IReadOnlyList<ReportedNuisance>> Received(Medium medium, DateTimeOffset since, DateTimeOffset until, CancellationToken ct)

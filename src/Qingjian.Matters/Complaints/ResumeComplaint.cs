@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>The reply was about the wrong enterprise, so it is to be answered anew. The reply and what was said of it go to the time line.</summary>
+/// <summary>The reply was about the wrong enterprise, so the complaint is to be answered anew. The reply and the comments on it go into the history.</summary>
 internal sealed class ResumeComplaint : EntityAction<Complaint, EmptyRequest>
 {
     public override Task<Refusal?> Execute(Complaint entity, EmptyRequest request, UnitOfWork work)

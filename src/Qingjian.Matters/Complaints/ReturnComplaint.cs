@@ -1,6 +1,7 @@
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>异议退回 of what another body handed over and is not the bureau's; later it counts as accepted (信访工作条例 art 23).</summary>
+/// <summary>异议退回 of a complaint that another body handed over and that is outside the bureau's remit. After the time limit it counts as accepted (信访工作条例 art
+/// 23).</summary>
 internal sealed class ReturnComplaint(ReceiveComplaint receive) : EntityAction<Complaint, ReturnComplaint.Request>
 {
     internal sealed record Request(

@@ -5,10 +5,10 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Complaints;
 
-/// <summary>Keeps the informant out of a complaint: out of what he sent, and out of what the office writes on it later.</summary>
+/// <summary>Keeps the informant's identity out of a complaint: out of what he sent, and out of what the office writes on it later.</summary>
 internal sealed class SealInformant(MattersDb db, SecretBox secrets, InformantMasks masks)
 {
-    /// <summary>Masks every text of a complaint; the next commit keeps the originals.</summary>
+    /// <summary>Masks every text of a complaint; the next commit stores the originals.</summary>
     public static Complaint Texts(MattersDb db, Complaint one, InformantMask mask)
     {
         (one.Place, one.Text) = (db.Seal(one.Id, "地点", one.Place, mask), db.Seal(one.Id, "经过", one.Text, mask));
@@ -22,7 +22,7 @@ internal sealed class SealInformant(MattersDb db, SecretBox secrets, InformantMa
         string? Sealed(string label, string? text, bool officePhones = false) => text is null ? null : db.Seal(one.Id, label, text, mask, officePhones);
     }
 
-    /// <summary>The same texts, each with its label, and whether the landlines of offices stay in it.</summary>
+    /// <summary>The texts that are masked, each with its label and whether office landlines stay visible in it.</summary>
     public static IEnumerable<(string Label, string Text, bool OfficePhones)> TextsOf(Complaint one)
     {
         (string Label, string? Text, bool OfficePhones)[] texts =
@@ -38,7 +38,7 @@ internal sealed class SealInformant(MattersDb db, SecretBox secrets, InformantMa
         return from each in texts where each.Text is not null select (each.Label, each.Text!, each.OfficePhones);
     }
 
-    /// <summary>Tells the check page of an import what will be hidden in a cell, and gives the text that is left.</summary>
+    /// <summary>Shows on the check page of an import what will be hidden in a cell, and returns the masked text.</summary>
     public static string Announce(Cells cells, string title, string text, InformantMask mask, bool officePhones = false)
     {
         var shown = mask.Hide(text, officePhones);
@@ -47,8 +47,8 @@ internal sealed class SealInformant(MattersDb db, SecretBox secrets, InformantMa
         return shown;
     }
 
-    /// <summary>Knows all that is sealed of the informant of a stored complaint. Without the keys it knows only what the texts say, and is not
-    /// <c>Whole</c>: the complaint is still worked on.</summary>
+    /// <summary>Builds the mask from all sealed data about the informant of a stored complaint. Without the keys it uses only the visible texts and is not
+    /// <c>Whole</c>, so that work on the complaint can continue.</summary>
     /// <param name="one">The complaint.</param>
     /// <param name="enterpriseId">The firm that it is about; null while that is not known.</param>
     /// <param name="ct">Cancels.</param>
@@ -75,7 +75,7 @@ internal sealed class SealInformant(MattersDb db, SecretBox secrets, InformantMa
         return person is null ? ("", "") : (secrets.Open(person.SealedName), secrets.Open(person.SealedPhone));
     }
 
-    /// <summary>After each act.</summary>
+    /// <summary>Runs after each action.</summary>
     public async Task Run(Complaint entity, UnitOfWork work)
     {
         var (mask, _) = await Recall(entity, entity.EnterpriseId, work.Cancellation);

@@ -10,7 +10,7 @@ internal static class SendComplaint
 
     /// <param name="Division">County; found by the place on the map when it is not given, or without borders the installation's own division.</param>
     /// <param name="Longitude">Degrees; those of a telephone and of the map agree with CGCS2000.</param>
-    /// <param name="Website">Not shown to people: whoever fills it in is a program.</param>
+    /// <param name="Website">A honeypot field, hidden from people: only a program fills it in.</param>
     /// <param name="Key">A random text that the sender keeps secret. The same complaint with the same key is entered once, so it can be sent again.</param>
     internal sealed record Request(
         Nuisance Kind,
@@ -120,7 +120,7 @@ internal static class SendComplaint
         var id = request.Key is { Length: >= 32 } ? Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(request)), 0, 16) : null;
         if (id is not null && await db.Set<Complaint>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is { } first)
             return new Sent(first.Code, first.Number);
-        // Whoever chose the county after his telephone said where he is, far from there, has not pointed at the place.
+        // If the sender chose a county far from his telephone's position, that position is not the place of the complaint.
         var pinned = request is { Longitude: { } lon, Latitude: { } lat } && !divisions.IsOutside(code, lon, lat);
         var made = await receive.Enter(
             new(

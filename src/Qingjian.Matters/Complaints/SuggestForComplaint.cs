@@ -64,7 +64,7 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
     {
         var kinds = Enum.GetValues<Nuisance>().Select(kind => new Choice(JsonNamingPolicy.CamelCase.ConvertName($"{kind}"), kind.InChinese())).ToList();
         var counties = divisions.Counties(db.Caller.DivisionCode).Select(county => new Choice(county.Code, county.Name)).ToList();
-        // From what will be sent, or the list would name the informant's employer.
+        // Candidates are chosen from the masked text; otherwise the list would name the informant's employer.
         var firms = await Candidates(string.Join('\n', new[] { place, text }.Select(each => InformantClauses.OfComplaint(informant.Hide(each), []))), ct);
         Material[] materials =
         [
@@ -80,7 +80,7 @@ internal sealed partial class SuggestForComplaint(MattersDb db, LanguageModel mo
             Subject = stored?.Number,
             Division = stored?.Division,
             Informant = informant,
-            // A workshop or farm often bears the name of its owner.
+            // Only company names stay unmasked, because a workshop or farm is often named after its owner.
             Keep = [.. counties.Concat(firms.Where(each => each.Word.EndsWith("公司", StringComparison.Ordinal))).Select(each => each.Word)],
         };
         if (!(await model.Ask(question, ct)).Try(out var answer, out var why))

@@ -35,8 +35,8 @@ public sealed record CaseDecisionUndone(string CaseId, string PaperId, string Nu
 /// <param name="CaseId">Case.</param>
 /// <param name="PaperId">The decision as a paper.</param>
 /// <param name="Number">Its document number.</param>
-/// <param name="UndoneOn">The day that was told.</param>
-/// <param name="How">What was told to have become of it.</param>
+/// <param name="UndoneOn">The day that was reported for the undoing.</param>
+/// <param name="How">How the decision was reported to have been undone.</param>
 /// <param name="VoidedPaperId">After a change: the paper that had taken its place.</param>
 /// <param name="StillUnlawful">It had been held unlawful before that.</param>
 [StoredName("Qingjian.Matters.Contract.CaseDecisionRestored")]

@@ -26,14 +26,14 @@ public sealed record AdvisedMatter(
     IReadOnlyList<string> Interested
 );
 
-/// <summary>Whoever keeps the experts says who was asked about a matter. Not scoped: the caller has checked the matter.</summary>
+/// <summary>Implemented by the experts module: lists who was asked about a matter. Not scoped: the caller has checked the matter.</summary>
 public interface IExpertAdvice
 {
     /// <summary>The invitations to these cases and tasks, oldest first.</summary>
     Task<IReadOnlyList<ExpertAdvice>> On(IReadOnlyCollection<string> matterIds, CancellationToken ct);
 }
 
-/// <summary>One invitation of an expert. Its steps and the paper of his opinion lie under its id.</summary>
+/// <summary>One invitation of an expert. Its steps and the paper of his opinion are stored under its id.</summary>
 /// <param name="Expert">His name.</param>
 /// <param name="Path">Its page in the console.</param>
 /// <param name="MaterialIds">Files that he was given.</param>

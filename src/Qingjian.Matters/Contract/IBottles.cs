@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Contract;
 /// <summary>The samples of inspections, for the laboratory. Scoped to the caller.</summary>
 public interface IBottles
 {
-    /// <summary>Those that have no result yet and are not void, the latest first.</summary>
+    /// <summary>The bottles that have no result yet and are not void, the latest first.</summary>
     Task<IReadOnlyList<InspectionBottle>> Waiting(CancellationToken ct);
 }
 
@@ -13,7 +13,7 @@ public interface IBottles
 /// <param name="Factors">What it is to be analysed for, as the officer wrote it.</param>
 public sealed record InspectionBottle(string Id, string InspectionId, string Code, string Seal, string Factors, DateTimeOffset TakenAt, string TakenBy);
 
-/// <summary>Whoever keeps the laboratory's records says which belong to inspections, so that they are sealed with a case.</summary>
+/// <summary>Implemented by the laboratory module: lists its records that belong to inspections, so that they are sealed with a case.</summary>
 public interface ILaboratoryRecords
 {
     /// <summary>Ids of the records on bottles of these inspections, and of their files, whatever the caller's area.</summary>

@@ -3,12 +3,12 @@ namespace Qingjian.Matters.Contract;
 /// <summary>What notices, credit repair and credit reports ask of a case beside <see cref="IDecisions"/>. Scoped to the caller.</summary>
 public interface ICasePublicity
 {
-    /// <summary>Tells the case why its decision is lawfully not public, so that it can be closed without; null when it is to be published after all. Told
-    /// again it changes nothing.</summary>
+    /// <summary>Records why a case's decision is lawfully not public, so that the case can be closed without publication; null when it is to be published after
+    /// all. Idempotent.</summary>
     Task NoteUnpublished(string caseId, string? why, CancellationToken ct);
 
-    /// <summary>Starts and ends the clocks of publishing and withdrawing one decision, so that they stand with the others of its case. Told again it changes
-    /// nothing.</summary>
+    /// <summary>Starts and ends the deadlines for publishing and withdrawing one decision, so that they appear with the other deadlines of its case.
+    /// Idempotent.</summary>
     Task NoteDue(string caseId, PublicityDue due, CancellationToken ct);
 
     /// <summary>How far the party has done what the decision asks, today; null when the case is unknown, foreign or undecided.</summary>
@@ -21,11 +21,11 @@ public interface ICasePublicity
     Task<CaseInPublic?> Announceable(string caseId, CancellationToken ct);
 }
 
-/// <summary>What the publication desk still owes on a decision (办法30 arts 65, 66).</summary>
+/// <summary>What the publication office still has to do about a decision (办法30 arts 65, 66).</summary>
 /// <param name="PaperId">The decision as a paper.</param>
 /// <param name="PublishFrom">Beijing day from which the time to publish runs; null when none does.</param>
-/// <param name="WithdrawFrom">The same for the time to withdraw.</param>
-/// <param name="On">Beijing day on which a clock ends that runs no more.</param>
+/// <param name="WithdrawFrom">Beijing day from which the time to withdraw runs; null when none does.</param>
+/// <param name="On">Beijing day on which a deadline that no longer runs is ended.</param>
 /// <param name="Result">How it ends, in Chinese.</param>
 public sealed record PublicityDue(string PaperId, DateOnly? PublishFrom, DateOnly? WithdrawFrom, DateOnly On, string Result);
 

@@ -6,11 +6,11 @@ public interface IDecisions
     /// <summary>The parts of a decision, or null when the case is unknown, foreign or undecided.</summary>
     Task<DecisionText?> Find(string caseId, CancellationToken ct);
 
-    /// <summary>Tells the case that its masked decision went public on a day, or was taken back (null), by whom. Told again it changes nothing.</summary>
+    /// <summary>Records on the case that its masked decision was published on a day, or was withdrawn (null), and by whom. Idempotent.</summary>
     Task NotePublished(string caseId, DateOnly? publishedOn, string byName, CancellationToken ct);
 }
 
-/// <summary>A decision in parts, unmasked: only for the publication desk.</summary>
+/// <summary>A decision in parts, unmasked: only for the publication office.</summary>
 /// <param name="CaseId">Case.</param>
 /// <param name="PaperId">The decision as a paper.</param>
 /// <param name="Number">Document number.</param>

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Contract;
 /// <summary>The register of equipment, for whoever measures with it. Scoped to the caller.</summary>
 public interface IInstrumentRegister
 {
-    /// <summary>What an organisation had on a Beijing day, by number: nothing that was lost or scrapped before it.</summary>
+    /// <summary>The instruments that an organisation had on a Beijing day, ordered by number, without those lost or scrapped before it.</summary>
     Task<IReadOnlyList<RegisteredInstrument>> Of(string organisationId, DateOnly day, CancellationToken ct);
 }
 

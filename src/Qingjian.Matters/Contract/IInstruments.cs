@@ -1,6 +1,7 @@
 namespace Qingjian.Matters.Contract;
 
-/// <summary>Whoever keeps the bureau's instruments says whether their calibration held. Asked at each reading: a sealed record stays as it is.</summary>
+/// <summary>Implemented by the equipment module: checks whether calibrations were valid. It is called each time a record is read, because a sealed record is
+/// never changed.</summary>
 public interface IInstruments
 {
     /// <summary>Those of the values that name a registered instrument whose calibration did not hold on the day of measuring.</summary>

@@ -6,7 +6,7 @@ public interface IModelClues
     /// <summary>The settings of today.</summary>
     TargetingRule Rule { get; }
 
-    /// <summary>Those of an area that were registered on some days.</summary>
+    /// <summary>The model clues of an area that were registered in a range of days.</summary>
     Task<IReadOnlyList<ModelClue>> Of(ListQuery slice, CancellationToken ct);
 }
 
@@ -48,7 +48,7 @@ public enum ModelVerdict
 /// <param name="RegisteredAt">When it was registered.</param>
 /// <param name="ToldAt">When the combined score raised it; null where a person or electricity did.</param>
 /// <param name="Verdict">What came of it.</param>
-/// <param name="Hits">What stood behind it, the weightiest first; empty where nobody recorded it.</param>
+/// <param name="Hits">The hits behind the clue, the weightiest first; empty where they were not recorded.</param>
 public sealed record ModelClue(
     string Id,
     string Number,
@@ -82,18 +82,18 @@ public sealed record HitBehind(string Code, string Name, decimal Part, string? H
 /// <summary>How models are judged and enterprises ranked, as <c>law/targeting</c> says.</summary>
 /// <param name="BandPercent">Confidence of a band.</param>
 /// <param name="BandQuantile">The quantile of the normal distribution that belongs to it.</param>
-/// <param name="WorthPercent">Least share of finds at which a model pays.</param>
+/// <param name="WorthPercent">Minimum find rate at which a model is worthwhile.</param>
 /// <param name="LeastVerdicts">Verdicts without which a model is not judged.</param>
 /// <param name="CarryPercent">Share of the weightiest hit of a clue from which another counts as having raised it too.</param>
 /// <param name="RandomPercent">Least share of a list that is drawn by lot.</param>
-/// <param name="LearnDays">How far back visits and clues teach.</param>
+/// <param name="LearnDays">How many days of past visits and clues are learnt from.</param>
 /// <param name="OpenHitDays">How long after its window a hit speaks for a visit.</param>
 /// <param name="RestDays">How long after a visit an enterprise is put on no list.</param>
 /// <param name="BasePercent">Find rate of routine checks that is assumed before any was made.</param>
-/// <param name="BaseVisits">As how many visits that counts; and the rate of the area within an industry.</param>
-/// <param name="OwnVisits">As how many the rate of its industry counts for one enterprise.</param>
+/// <param name="BaseVisits">The weight of that assumed rate, in visits; also the weight of the area's rate within an industry.</param>
+/// <param name="OwnVisits">The weight, in visits, of the industry's rate for one enterprise.</param>
 /// <param name="HitPercent">Find rate that is assumed behind a hit of full weight and score before any verdict.</param>
-/// <param name="HitVisits">As how many verdicts that counts.</param>
+/// <param name="HitVisits">The weight of that assumed rate, in verdicts.</param>
 /// <param name="MostModels">Most models that add up at one enterprise: one fault often trips several.</param>
 public sealed record TargetingRule(
     int BandPercent,

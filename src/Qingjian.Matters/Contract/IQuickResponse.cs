@@ -1,6 +1,7 @@
 namespace Qingjian.Matters.Contract;
 
-/// <summary>快速响应: how a room above sends officers to a source that it suspects. It acts and reads as the caller of the present scope.</summary>
+/// <summary>快速响应: how a higher-level module sends officers to a source that it suspects. The service acts and reads as the caller of the current
+/// scope.</summary>
 public interface IQuickResponse
 {
     /// <summary>Registers a clue, verifies it and makes its task; commits. Asked again for the same origin it makes nothing twice,
@@ -8,7 +9,7 @@ public interface IQuickResponse
     /// <returns>Why not; null when the task is there.</returns>
     Task<Refusal?> Start(ResponseCall wanted, CancellationToken ct);
 
-    /// <summary>How the responses to some origins stand, by origin; those that nobody started, and sealed ones, are left out.</summary>
+    /// <summary>The state of the responses to some origins, by origin; responses that nobody started, and sealed ones, are left out.</summary>
     Task<IReadOnlyDictionary<string, ResponseStanding>> Of(IReadOnlyCollection<string> origins, CancellationToken ct);
 }
 
@@ -53,7 +54,7 @@ public sealed record ResponseStanding(string ClueId, string ClueNumber, string S
     public bool CalledOff { get; init; }
 }
 
-/// <summary>The officers of a response are back, or its clue was filed or punished before; told again when a second visit comes to a result.</summary>
+/// <summary>The officers of a response are back, or its clue was filed or punished before. Published again when a second visit reaches a result.</summary>
 /// <param name="Origin">As in its <see cref="ResponseCall"/>.</param>
 /// <param name="Found">They found a violation.</param>
 [StoredName("Qingjian.Matters.Contract.ResponseAnswered")]

@@ -6,10 +6,11 @@ using Qingjian.Matters.Mobile.Sightings;
 
 namespace Qingjian.Matters.Corrections;
 
-/// <summary>Slips in a clue. Its task follows as long as nobody has been there, and the complaints behind it name the same enterprise.</summary>
+/// <summary>Corrects entry mistakes in a clue. Its task is updated too as long as nobody has been on site, and the complaints behind the clue name the same
+/// enterprise.</summary>
 internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock filing, HiddenInformants informants)
 {
-    /// <summary>The target of a matter whose enterprise was wrong, while nobody knows the right one.</summary>
+    /// <summary>The target name used when a matter's enterprise was wrong and the right one is not known yet.</summary>
     public const string Unknown = "未认定";
 
     private const string FromPublic = "public_complaint";
@@ -28,7 +29,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         it.Field(clue => clue.FoundAt).While(clue => IsTyped(clue) && clue.FilingDone is null);
         it.Field(clue => clue.SourceCode).Among((all, _, _) => Sources(all)).Only(Permission.ReadClues);
         it.While(clue => IsTyped(clue) && clue.SourceCode != FromPublic && clue.PatrolId is null);
-        // It says how a planned visit is to be made, and the time line of the clue would show it.
+        // The opinion says how a planned visit is to be made, and the history of the clue would show it.
         it.LaterField(clue => clue.Opinion).Guarded().Only(Permission.TriageClues).While(clue => clue.State != ClueState.Inspecting);
         it.LaterField(clue => clue.Reply).Guarded().Only(Permission.ReadClues);
         it.LaterField(clue => clue.TransferOutcome).Only(Permission.ReadClues);
@@ -45,7 +46,8 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         IsTyped(clue)
         && clue is { CaseId: null, FindingsAt: null, State: ClueState.Registered or ClueState.Verified or ClueState.Inspecting or ClueState.Dismissed };
 
-    // Whoever only reports is shown neither what others added nor what the bureau plans; the form and the preview would show both.
+    // Whether the clue is being handled. A user who only reports may not see what others added or what the bureau plans, and the form and the preview would
+    // show both.
     private static bool IsInHand(Clue clue) =>
         clue.State != ClueState.Registered || clue.TaskId is not null || AddToClue.Reported(clue.Content) != clue.Content;
 
@@ -59,11 +61,11 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
                 .Sources.Select(each => new CorrectionChoice(each.Code, each.Name))
         );
 
-    /// <summary>The tasks that were made for it or look into it, also those of which the caller may not know.</summary>
+    /// <summary>The tasks that were created for the clue or investigate it, including those withheld from the caller.</summary>
     public Task<List<FieldTask>> TasksOf(Clue clue, CancellationToken ct) =>
         db.Tasks.EvenWithheld().Where(task => task.Id == clue.TaskId || task.ClueId == clue.Id).OrderBy(task => task.InitiatedAt).ToListAsync(ct);
 
-    /// <summary>Why its target cannot change any more; null while it can.</summary>
+    /// <summary>Why the clue's target can no longer change; null while it can.</summary>
     public async Task<string?> Fixed(Clue clue, CancellationToken ct)
     {
         if (!IsOpenToChange(clue) || (await TasksOf(clue, ct)).Exists(CorrectTask.WasVisited))
@@ -73,7 +75,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
             : null;
     }
 
-    /// <summary>The clue with its new values, also where it follows a complaint.</summary>
+    /// <summary>Applies the consequences of a clue's new values, also when the change comes from a complaint.</summary>
     public async Task<Refusal?> Correct(CorrectionContext<Clue> correction)
     {
         var (clue, ct) = (correction.Entity, correction.Work.Cancellation);
@@ -108,7 +110,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         return null;
     }
 
-    /// <summary>Ends it with its tasks, or takes it out of a task that other clues still need.</summary>
+    /// <summary>Withdraws the clue with its tasks, or detaches it from a task that other clues still need.</summary>
     public async Task<Refusal?> Withdraw(CorrectionContext<Clue> correction, bool withComplaints = false)
     {
         var (clue, work) = (correction.Entity, correction.Work);
@@ -137,7 +139,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         return clue.State == ClueState.Dismissed ? null : await work.RunAction<Clue, WithdrawClue, EmptyRequest>(clue, new(clue.Version));
     }
 
-    // Whoever may not know of the visit gets one answer however far it has come, and cannot hold it up by a request.
+    // A caller who may not know of the visit gets the same refusal at every stage of it, and cannot delay it by a request.
     private async Task<Refusal?> Withheld(CorrectionContext<Clue> correction)
     {
         var coming = (await TasksOf(correction.Entity, correction.Work.Cancellation)).Where(task => !CorrectTask.WasVisited(task)).Select(task => task.Id).ToList();
@@ -167,7 +169,7 @@ internal sealed class CorrectClue(MattersDb db, ISources sources, FilingClock fi
         if (clue.EnterpriseId is null)
             correction.Set(each => each.Target, Unknown);
         var old = correction.Was(each => each.EnterpriseId) is { } was ? await sources.Enterprise(was, ct) : null;
-        // A place that was taken from the wrong file goes with it; one that somebody typed stays.
+        // A place copied from the wrong enterprise's file is replaced; a place that somebody typed stays.
         if (old is not null && !correction.Changed(nameof(clue.Place)) && clue.Place.StartsWith(Raised.Place(old, null), StringComparison.Ordinal))
             correction.Set(each => each.Place, Raised.Place(firm, null), "地点");
         correction.Set(each => each.OutletId, null).Set(each => each.OutletName, null);

@@ -5,7 +5,8 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Corrections;
 
-/// <summary>Slips in a complaint. What somebody wrote on the public site is his own, and is neither rewritten nor withdrawn by the office.</summary>
+/// <summary>Corrects entry mistakes in a complaint. What somebody wrote on the public site is his own, and is neither rewritten nor withdrawn by the
+/// office.</summary>
 internal sealed class CorrectComplaint(
     MattersDb db,
     ISources sources,
@@ -72,7 +73,7 @@ internal sealed class CorrectComplaint(
         if (one.OuterNumber is not null && correction.Changed(nameof(one.EnterpriseId), nameof(one.Reply)))
             correction.NoteUnchanged("已发给热线的回告", "发出后不能收回；写到了原来内容的，请在热线平台补发更正说明");
         correction.NoteUnchanged("举报人", "举报人的信息仍然封存");
-        // The last day of the hotline goes to the clue that it has now.
+        // Passes the hotline's deadline on to the complaint's present clue.
         if (!correction.IsPreview)
             await after.Run(one, correction.Work);
         return null;
@@ -143,7 +144,7 @@ internal sealed class CorrectComplaint(
         if (one.DueAt < db.Now)
             correction.NoteConsequence("逾期", "办理期限不重新起算，已经过去，这一件会显示为逾期；热线另给了期限的，请更正来源平台的期限");
         await Renew(correction, clue);
-        // Every act on a complaint masks its texts, which a preview must not do.
+        // Every action on a complaint masks its texts, which a preview must not do.
         return correction.IsPreview ? null : await correction.Work.RunAction<Complaint, ResumeComplaint, EmptyRequest>(one, new(one.Version));
     }
 
@@ -165,7 +166,7 @@ internal sealed class CorrectComplaint(
         }
         if (moves && others.Count > 0 && !correction.Decide("一并办理的举报", $"{Numbers(others)}和这一件共用一条线索", "一并改为这家企业"))
             return await Part(correction, clue);
-        // It was dismissed because the enterprise was wrong: the right one has not been looked at.
+        // The clue was dismissed because the enterprise was wrong; the right enterprise has not been investigated.
         if (moves && others.Count == 0 && clue.State == ClueState.Dismissed && one.State == ComplaintState.Accepted)
             return await DropDismissed(correction, clue) ?? await Part(correction, clue);
         var alone = fixedFor is null && others.Count == 0;
@@ -193,7 +194,7 @@ internal sealed class CorrectComplaint(
         return await clues.Correct(follower);
     }
 
-    // Its clue went along to the wrong department, with a letter.
+    // Redirects the clue if it was transferred, by letter, to the same wrong department.
     private static async Task<Refusal?> Redirect(CorrectionContext<Complaint> correction, Clue clue)
     {
         if (!correction.Changed(nameof(Complaint.ForwardedTo)) || clue is not { State: ClueState.Transferred, TransferOutcome: null })

@@ -2,7 +2,8 @@ using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Matters.Corrections;
 
-/// <summary>Slips in a problem, also after it was handed out or pressed. More time for a last day that was right is asked for by 申请延期.</summary>
+/// <summary>Corrects entry mistakes in a problem, also after it was assigned or urged. An extension of a due date that was right is requested by
+/// 申请延期.</summary>
 internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits units)
 {
     public static void Declare(CorrectionRules<Problem> it)
@@ -31,7 +32,7 @@ internal sealed class CorrectProblem(MattersDb db, ISources sources, IUnits unit
         it.KeptWhen(one => one.RecheckTaskId is not null, "已经安排回头看的问题不能撤回。");
     }
 
-    // Of one that an inspection or a campaign found, the record says whose it is.
+    // The enterprise cannot be changed for a problem that an inspection or a campaign found, because the record names it.
     private static bool IsMovable(Problem one) => (one.TaskId ?? one.CampaignId ?? one.RecurrenceOf) is null && one.MendedAt is null;
 
     private static async Task<Refusal?> Withdraw(CorrectionContext<Problem> correction)

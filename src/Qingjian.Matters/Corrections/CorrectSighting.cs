@@ -3,7 +3,8 @@ using Qingjian.Matters.Mobile.Sightings;
 
 namespace Qingjian.Matters.Corrections;
 
-/// <summary>Slips in a sighting. Once it has a clue, place and matter are corrected there; the party stays here, where a case takes it from.</summary>
+/// <summary>Corrects entry mistakes in a sighting. Once it has a clue, place and matter are corrected in the clue; the party stays in the sighting, where a
+/// case takes it from.</summary>
 internal sealed class CorrectSighting(MattersDb db)
 {
     private const string Identity = nameof(Sighting.PartyIdentity);

@@ -7,7 +7,8 @@ using Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 namespace Qingjian.Matters.Corrections;
 
-/// <summary>Slips in a task, until its officers have been there. From then on its record speaks, which is amended and never rewritten.</summary>
+/// <summary>Corrects entry mistakes in a task, until its officers have been on site. From then on its inspection record counts, which is amended and never
+/// rewritten.</summary>
 internal sealed class CorrectTask(
     MattersDb db,
     ISources sources,
@@ -56,7 +57,8 @@ internal sealed class CorrectTask(
 
     private static bool IsSent(FieldTask task) => task.State is TaskState.Dispatched or TaskState.Accepted;
 
-    // Whoever sent it a few minutes ago puts his own slip right, as long as its officers have not taken it up and no head has signed its form.
+    // Whether others rely on the task. They do not if the caller dispatched it a few minutes ago, its officers have not accepted it and no head has signed its
+    // form.
     private async Task<bool> IsReliedOn(FieldTask task, UnitOfWork work)
     {
         if (task.State != TaskState.Dispatched || !work.Caller.HeadsVisits)
@@ -69,7 +71,7 @@ internal sealed class CorrectTask(
             || await db.SignedOwners().AnyAsync(owner => owner == task.Id, work.Cancellation);
     }
 
-    // Something else chose its target, and lists it.
+    // Whether a draw, a campaign point, a problem or a case chose the task's target and lists the task.
     private static bool IsOrdered(FieldTask task) => (task.DrawId ?? task.PointId ?? task.ProblemId ?? task.CaseId) is not null;
 
     private static async Task<IEnumerable<CorrectionChoice>> Officers(IServiceProvider services, FieldTask task, CancellationToken ct)
@@ -83,7 +85,7 @@ internal sealed class CorrectTask(
             .DistinctBy(each => each.Key);
     }
 
-    /// <summary>The task with its new values: checks them as a dispatch does, and sends it out anew where it was approved.</summary>
+    /// <summary>Checks the task's new values as a dispatch does, and dispatches it again if it had been approved.</summary>
     public async Task<Refusal?> Correct(CorrectionContext<FieldTask> correction)
     {
         var (task, work) = (correction.Entity, correction.Work);
@@ -107,7 +109,7 @@ internal sealed class CorrectTask(
         if (!IsSent(task) || !correction.Changed([.. approved, nameof(task.LeadPersonId), nameof(task.SecondPersonId)]))
             return null;
         var visit = new ResendTask.Visit(task.LeadPersonId!, task.SecondPersonId!, task.VisitOn > work.Today ? task.VisitOn.Value : work.Today);
-        // The cap of a year is asked of a visit that moves into it.
+        // Restores the old day, so that the yearly cap is checked when the visit moves into another year.
         task.VisitOn = correction.Was(each => each.VisitOn);
         correction.NoteConsequence(
             "检查审批表和通知书",
@@ -116,7 +118,7 @@ internal sealed class CorrectTask(
         return await work.RunAction<FieldTask, ResendTask, ResendTask.Visit>(task, visit);
     }
 
-    /// <summary>Calls it off where it still runs. Its clues wait for a review again.</summary>
+    /// <summary>Withdraws the task and cancels it if it is still running. Its clues wait for a review again.</summary>
     public async Task<Refusal?> Withdraw(CorrectionContext<FieldTask> correction, bool withClue = false)
     {
         var (task, work) = (correction.Entity, correction.Work);
@@ -147,7 +149,8 @@ internal sealed class CorrectTask(
         return task.State == TaskState.Dismissed ? null : await work.RunAction<FieldTask, DismissTask, ReasonRequest>(task, new(task.Version, reason));
     }
 
-    /// <summary>How a consequence names a task: without its number for whoever may not know of the visit. What is kept is read by others too.</summary>
+    /// <summary>The name of a task in a consequence note, without its number for a reader who may not know of the visit. A stored note is read by others
+    /// too.</summary>
     public async Task<string> Named(FieldTask task, bool preview, CancellationToken ct) =>
         await (preview ? db.WithheldVisits() : db.ComingVisits.AsQueryable()).AnyAsync(visit => visit.ObjectId == task.Id, ct)
             ? "检查任务"

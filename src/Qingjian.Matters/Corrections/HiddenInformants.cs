@@ -5,7 +5,7 @@ using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Matters.Corrections;
 
-/// <summary>What is typed into a clue or task by a correction, or leaves with a clue, hides the informants, as on entry.</summary>
+/// <summary>Masks the informants in text that a correction enters into a clue or task, or that leaves with a clue, as on first entry.</summary>
 internal sealed class HiddenInformants(MattersDb db, InformantMasks masks, SealInformant seal) : IClueInformants
 {
     public async Task Hide(CorrectionContext<Clue> correction)

@@ -5,7 +5,7 @@ using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Matters.Corrections;
 
-/// <summary>Among which complaints, clues, tasks and problems a new one may have its double: those that are open, or were entered lately.</summary>
+/// <summary>Finds the complaints, clues, tasks and problems that a new entry may duplicate: those that are open or were entered recently.</summary>
 internal static class MatterDoubles
 {
     private const int RecentDays = 30,
@@ -55,7 +55,7 @@ internal static class MatterDoubles
         ));
     }
 
-    // A second visit is worth a word whatever it is for: both can be done at once.
+    // Any other pending visit to the enterprise is pointed out, whatever its purpose, because both can be done at once.
     private static async Task<List<LikelyDouble>> Tasks(MattersDb db, EnteredMatter what, CancellationToken ct)
     {
         var near = db

@@ -8,7 +8,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.CrossChecks;
 
-/// <summary>数据碰撞: tables of other systems are held against each other, to find cases among firms without a logger.</summary>
+/// <summary>数据碰撞: compares tables of other systems with each other, to find cases among firms without a logger.</summary>
 internal static class CrossChecksModule
 {
     public static IServiceCollection AddCrossChecks(this IServiceCollection services)

@@ -10,7 +10,7 @@ internal sealed class SeedCrossTables(MattersDb db, CrossLaw law, IEnumerable<II
 {
     private static readonly string[] Shown = ["X06", "X07", "X11", "X14", "X18"];
 
-    /// <param name="besideClues">The city is new although it has clues.</param>
+    /// <param name="besideClues">Seeds the city even though it already has clues.</param>
     public async Task Run(string area, bool besideClues, CancellationToken ct)
     {
         if (await db.Set<CrossRun>().AnyAsync(ct) || await db.Set<CrossBatch>().AnyAsync(ct) || (!besideClues && await db.Clues.AnyAsync(ct)))

@@ -2,7 +2,8 @@ using Qingjian.Judgement.Deadlines;
 
 namespace Qingjian.Matters.Deadlines;
 
-/// <summary>Starts, pauses, extends, ends and recomputes statutory clocks. The arithmetic is the engine's; here is only what happened when.</summary>
+/// <summary>Starts, pauses, extends, ends and recomputes statutory clocks. The deadline engine does the arithmetic; this class only records what happened
+/// when.</summary>
 internal sealed class Clocks(MattersDb db, Rulebook book)
 {
     /// <summary>The statutory limits of a day: papers name them, clocks count them.</summary>
@@ -71,7 +72,7 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
             .ThenByDescending(c => c.OpenedAt)
             .FirstOrDefaultAsync(ct);
 
-    /// <summary>What was waited for has happened.</summary>
+    /// <summary>Ends the running clock, because the awaited event has happened.</summary>
     public async Task End(string ownerId, string key, DateOnly on, string result, CancellationToken ct)
     {
         if (await Running(ownerId, key, ct) is { } clock)
@@ -109,7 +110,7 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
     public Task<Refusal?> Pause(string ownerId, string key, DateOnly from, string reasonCode, string reason, CancellationToken ct) =>
         Pause(ownerId, key, from, null, reasonCode, reason, ct);
 
-    /// <summary>The same until a day that is counted again; null while it lasts.</summary>
+    /// <summary>Pauses the clock until a day that is counted again; null for an open-ended pause.</summary>
     public async Task<Refusal?> Pause(string ownerId, string key, DateOnly from, DateOnly? until, string reasonCode, string reason, CancellationToken ct)
     {
         if (await Running(ownerId, key, ct) is not { } clock)
@@ -153,7 +154,8 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
         return Recount(clock, book, db.Today, because);
     }
 
-    /// <summary>For a page: a clock that stands still ends later with each day, and its row says so only when it goes on. Nothing is to be saved.</summary>
+    /// <summary>Recomputes paused clocks for display only. A paused clock ends later with each day, but its stored row is updated only when it
+    /// resumes.</summary>
     public void BringUpToToday(IEnumerable<DeadlineInstance> untracked)
     {
         foreach (var clock in untracked.Where(clock => clock.DoneOn is null && clock.Pauses.Exists(pause => pause.Until is null)))
@@ -171,7 +173,7 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
         return null;
     }
 
-    /// <summary>Works the last day out again from the event, the pauses and the extensions. Returns why, when the question itself is refused.</summary>
+    /// <summary>Recalculates the last day from the event, the pauses and the extensions. Returns the refusal if the engine rejects the request.</summary>
     public static Refusal? Compute(DeadlineInstance clock, Rulebook book, DateOnly today)
     {
         switch (book.Deadlines.Compute(Question(clock, today) with { LateExtensionsLapse = true }))
@@ -212,8 +214,8 @@ internal sealed class Clocks(MattersDb db, Rulebook book)
         };
 }
 
-/// <summary>The case or side track whose clock it is.</summary>
-/// <param name="Type">Kind of the thing, as in its steps.</param>
+/// <summary>The case or sub-procedure that a deadline belongs to.</summary>
+/// <param name="Type">Entity type, as in its history entries.</param>
 /// <param name="Id">Its id.</param>
 /// <param name="Division">Its division.</param>
 internal sealed record ClockOwner(string Type, string Id, string Division);

@@ -5,10 +5,10 @@ namespace Qingjian.Matters.Deadlines;
 /// <summary>A statutory clock on a case: what started it, how long it runs, how its last day was worked out, and how it ended.</summary>
 internal sealed class DeadlineInstance : IDivisionScoped, ISequenced
 {
-    /// <summary>Days before its end from which the agency is reminded of a limit of its own; set by this house.</summary>
+    /// <summary>How many days before one of its own deadlines the agency is reminded; a default of this program.</summary>
     public const int WarnDays = 3;
 
-    /// <summary>Keys of times that party, police or agency may use or let pass: nobody is late when they end.</summary>
+    /// <summary>Keys of periods that the party, the police or the agency may use or let pass: nobody is late when they end.</summary>
     public static readonly string[] Windows =
     [
         "statement",
@@ -28,7 +28,7 @@ internal sealed class DeadlineInstance : IDivisionScoped, ISequenced
 
     public required string Id { get; init; }
 
-    /// <summary><c>case</c>, or the kind of a side track.</summary>
+    /// <summary><c>case</c>, or the kind of a sub-procedure.</summary>
     public required string OwnerType { get; init; }
 
     [UnderSeal]
@@ -69,7 +69,7 @@ internal sealed class DeadlineInstance : IDivisionScoped, ISequenced
     /// <summary>Last day; null while the calendar does not reach (<see cref="Refusal"/> says so) or for a rate.</summary>
     public DateOnly? DueOn { get; set; }
 
-    /// <summary>Last day before the shift; an agency's own limit is warned on it.</summary>
+    /// <summary>Last day before the move to a working day; reminders of an agency's own limit use it.</summary>
     public DateOnly? UnshiftedOn { get; set; }
 
     /// <summary>The due day cannot be earlier than this; shown 暂定.</summary>
@@ -98,7 +98,7 @@ internal sealed class DeadlineInstance : IDivisionScoped, ISequenced
     /// <summary>How it ended, e.g. 已送达.</summary>
     public string? Result { get; set; }
 
-    /// <summary>What was waited for has happened; done late, the result says by how many days.</summary>
+    /// <summary>Ends the clock because the awaited event has happened. If that was late, the result says by how much.</summary>
     public void End(DateOnly on, string result, DateTimeOffset now)
     {
         DoneOn = on;
@@ -118,17 +118,19 @@ internal sealed class DeadlineInstance : IDivisionScoped, ISequenced
     [JsonIgnore]
     public int? LateDays => DoneOn > DueOn && !Windows.Contains(Key) ? DoneOn.Value.DayNumber - DueOn.Value.DayNumber : null;
 
-    /// <summary>Whether the agency watches it; review and suit are the party's to seek, and the publication desk has turns of its own.</summary>
+    /// <summary>Whether the agency watches this deadline; review and suit are the party's to seek, and the publication office has its own inbox
+    /// entries.</summary>
     [JsonIgnore]
     public bool Watched => !Remedies.Contains(Key) && Key is not ("disclosure" or "disclosure_withdraw" or "crime_supplement" or "detention_supplement");
 
     /// <summary>Whether it is one of the <see cref="Windows"/> and has run out before a Beijing day.</summary>
     public bool Lapsed(DateOnly today) => Windows.Contains(Key) && DueOn < today;
 
-    /// <summary>Whether it runs on when its case is closed on a Beijing day: closing takes no time from the party, and nothing off the public site.</summary>
+    /// <summary>Whether the clock keeps running when its case is closed on a Beijing day. Closing neither shortens the party's time nor ends the duties of
+    /// publication.</summary>
     public bool Outlasts(DateOnly closedOn) => Key is "disclosure" or "disclosure_withdraw" || (Remedies.Contains(Key) && !(DueOn < closedOn));
 
-    /// <summary>The last day in words, as time lines say it.</summary>
+    /// <summary>The due date as text, as history entries show it.</summary>
     public string Shown =>
         DueAt is { } last ? PaperWords.Of(last)
         : DueOn is { } due ? $"{BeijingTime.InChinese(due)}{(Provisional ? "（暂定）" : "")}"

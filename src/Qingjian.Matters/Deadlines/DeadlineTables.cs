@@ -2,7 +2,7 @@ using Qingjian.Matters.Deadlines.Calendar;
 
 namespace Qingjian.Matters.Deadlines;
 
-/// <summary>How the rows of this wing lie in the tables.</summary>
+/// <summary>How the entities of this feature map to tables.</summary>
 internal static class DeadlineTables
 {
     public static void Map(ModelBuilder model)

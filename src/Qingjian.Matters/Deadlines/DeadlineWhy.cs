@@ -14,7 +14,7 @@ internal sealed record Why(
 
 internal sealed record WhyRule(string Name, string? Clause, string? Source, [property: TrustWord] string Trust, string Digest)
 {
-    /// <summary>It is a setting, for which there is no text.</summary>
+    /// <summary>Whether the rule is a setting, which has no legal text.</summary>
     public bool Setting { get; init; }
 }
 
@@ -24,7 +24,7 @@ internal sealed record WhyLine(string Text);
 
 internal static class DeadlineWhy
 {
-    /// <summary>Opens an answer of the deadline engine.</summary>
+    /// <summary>Converts an answer of the deadline engine to its explanation.</summary>
     public static Why Of(DeadlineAnswer answer, params WhyInput[] inputs) =>
         answer switch
         {

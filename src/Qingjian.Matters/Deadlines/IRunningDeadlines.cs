@@ -1,14 +1,14 @@
 namespace Qingjian.Matters.Deadlines;
 
-/// <summary>A kind of thing with deadlines of the law that run.</summary>
+/// <summary>An entity type with running statutory deadlines.</summary>
 internal interface IRunningDeadlines
 {
-    /// <summary>Works them out again with another book, in the pending change of the act that brought it. The earlier day stays with the deadline and on
-    /// the time line of its owner. Deadlines of every division: the law and its calendar are one for all, whoever loads them.</summary>
-    /// <returns>Those that moved.</returns>
+    /// <summary>Recalculates the deadlines with another rulebook, in the pending change of the action that loaded it. The earlier date stays with the deadline
+    /// and in the history of its owner. Covers the deadlines of every division: the law and its calendar are the same for all, whoever loads them.</summary>
+    /// <returns>The deadlines that moved.</returns>
     Task<IReadOnlyList<MovedDeadline>> Recount(Rulebook book, string because, CancellationToken ct);
 
-    /// <summary>The same at a start, where only those that waited for a year of the calendar need it.</summary>
+    /// <summary>Recalculates at start-up, when only the deadlines that waited for a calendar year need it.</summary>
     Task<IReadOnlyList<MovedDeadline>> RecountWaiting(Rulebook book, string because, CancellationToken ct) => Recount(book, because, ct);
 }
 
@@ -17,6 +17,6 @@ internal interface IRunningDeadlines
 /// <param name="OwnerId">Id of the owner.</param>
 /// <param name="Owner">Its number or title.</param>
 /// <param name="Name">What must be done.</param>
-/// <param name="Was">The day before, in words.</param>
-/// <param name="Now">The day after, in words.</param>
+/// <param name="Was">The previous due day, in words.</param>
+/// <param name="Now">The new due day, in words.</param>
 internal sealed record MovedDeadline(string OwnerType, string OwnerId, string Owner, string Name, string Was, string Now);

@@ -12,7 +12,7 @@ internal static partial class ArticlesForQuestion
     private const int MaxCauses = 2;
     private const int MaxLetters = 9000;
 
-    // An article with less of a question's words is taken to be about something else.
+    // An article that matches a smaller share of the question's words is taken to be about something else.
     private const double MinWords = 0.12;
 
     private static readonly (string Said, string Written)[] Spoken =
@@ -37,7 +37,7 @@ internal static partial class ArticlesForQuestion
         var byWords = SearchStatutes
             .Weigh(words, [.. statutes.All.Where(text => text.HoldsOn(day))], day, statutes, [])
             .Articles.Where(each => each.Words >= MinWords)
-            // Rules that are all about the matter must not crowd out the one article of the law above them.
+            // Limits the articles per law, so that detailed rules on the matter do not crowd out the one article of the higher law.
             .GroupBy(each => each.Hit.Law)
             .SelectMany(law => law.OrderByDescending(each => each.Words).Take(Max / 2))
             .OrderByDescending(each => each.Words)

@@ -3,7 +3,7 @@ using Qingjian.Matters.Drafting.Checking;
 
 namespace Qingjian.Matters.Drafting;
 
-/// <summary>A checked draft travels with its page in encrypted form, so the page cannot drop a mark, and any process can take it back.</summary>
+/// <summary>A checked draft is sent to the page as an encrypted ticket, so the page cannot drop a mark, and any process can read it back.</summary>
 internal sealed class DraftTickets(MattersDb db, IDataProtectionProvider keys)
 {
     private static readonly TimeSpan Lasts = TimeSpan.FromHours(8);

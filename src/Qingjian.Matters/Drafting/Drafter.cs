@@ -5,7 +5,7 @@ using Qingjian.Platform.Messaging.Assistant;
 namespace Qingjian.Matters.Drafting;
 
 /// <summary>An answer of the model after its check.</summary>
-/// <param name="Ticket">Is sent back to take it over.</param>
+/// <param name="Ticket">The page sends it back to adopt the draft.</param>
 /// <param name="Notes">What the reader should know of its sources.</param>
 internal sealed record CheckedDraft(string Ticket, IReadOnlyList<AnswerPiece> Pieces, IReadOnlyList<string> Notes);
 

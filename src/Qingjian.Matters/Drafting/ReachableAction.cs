@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Drafting;
 
 internal static class ReachableAction
 {
-    /// <summary>A draft is written only for somebody who could now take the act whose form it fills. Null when he could.</summary>
+    /// <summary>A draft is written only for a user who could now take the action whose form it fills. Null when he could.</summary>
     public static async Task<Refusal?> NotOpen<T>(this Workflow<T> workflow, T entity, string act, CancellationToken ct)
         where T : class, IStateful
     {

@@ -42,7 +42,8 @@ internal static class TakeDraft
         return new Taken(settled.Text);
     }
 
-    /// <summary>The history of the case or complaint gets a line, where its reviewers see it. Its version stays, and so the open form stays valid.</summary>
+    /// <summary>Adds a line to the history of the case or complaint, where its reviewers see it. The entity's version is unchanged, so the open form stays
+    /// valid.</summary>
     public static async Task<Outcome<Taken>> Of<T>(
         string id,
         Request request,

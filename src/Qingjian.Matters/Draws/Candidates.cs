@@ -82,7 +82,7 @@ internal sealed class Candidates(
             else
                 objects.Add(
                     new(
-                            // Whoever stands on the positive list is drawn less often, and checked off-site.
+                            // An enterprise on the positive list is drawn less often, and checked off-site.
                             listed[firm.Id].Any(entry => entry.ExemptsFromVisit)
                                 ? "listed"
                             : listed[firm.Id].Any(entry => entry.List == "special") ? "special"
@@ -104,7 +104,7 @@ internal sealed class Candidates(
             var all = objects.FindAll(each => each.Class == ratio.Code);
             var done = drawn.Count(each => !each.CalledOff && each.Class == ratio.Code && (each.Year, each.Quarter) == (year, quarter));
             var min = scope.IsTargeted ? 0 : Math.Max(0, ratio.For(db.Caller.DivisionCode).Least(all.Count, areas.Count) - done);
-            // Nobody comes twice in a year while enough others are left.
+            // No object is drawn twice in a year while enough others are left.
             var again = drawn.Where(each => each.Year == year).Select(each => each.EnterpriseId).ToHashSet();
             var fresh = all.FindAll(each => !again.Contains(each.Id));
             if (fresh.Count >= min)
@@ -123,7 +123,7 @@ internal sealed class Candidates(
         var recused = interests.Select(each => (each.Row.EnterpriseId, each.PersonId)).ToList();
         var lists = new Lists(quotas, objects, areas, recused, leftOut);
         List<(string EnterpriseId, string PersonId)> lastTime = [.. lastCrews.SelectMany(last => last.Crew.Select(person => (last.EnterpriseId, person)))];
-        // Those who were drawn last time keep away only where a crew is left without them.
+        // The inspectors drawn for an enterprise last time are excluded only if a crew can be formed without them.
         var needed = (lists with { Avoidances = [.. recused, .. lastTime] }).Unstaffed(ratios.Team).Select(each => each.Id).ToHashSet();
         return lists with { Avoidances = [.. recused.Union(lastTime.Where(each => !needed.Contains(each.EnterpriseId)))] };
     }
@@ -168,7 +168,8 @@ internal sealed class Candidates(
         return fit.ToLookup(each => cards[each.Officer.PersonId], each => each.Area);
     }
 
-    // Who may enforce today and on the last day; with a reason, who may today only. Being away on one of the two days does not keep him out of a quarter.
+    // The officers who may enforce today and on the last day, and, with a reason, those who may only today. Absence on one of the two days does not exclude an
+    // officer from the quarter.
     private async Task<List<(Officer Officer, string? Why)>> Throughout(string area, DateOnly lastVisit, CancellationToken ct)
     {
         var (now, end) = (await officers.Qualified(area, db.Now, ct), BeijingTime.StartOf(lastVisit));

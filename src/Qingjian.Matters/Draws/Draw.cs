@@ -53,7 +53,7 @@ internal sealed class Draw : IStateful<DrawState>
     /// <summary>Empty where each visit checks all matters that concern its object.</summary>
     public IReadOnlyList<DrawMatter> Matters { get; init; } = [];
 
-    /// <summary>SHA-256 of the lists, in hex; public from the first moment, as is the next.</summary>
+    /// <summary>SHA-256 of the lists, in hex; public from the start, as is the digest of the secret.</summary>
     public required string PoolDigest { get; init; }
     public required string SecretDigest { get; init; }
     public required string PreparedBy { get; init; }
@@ -63,7 +63,7 @@ internal sealed class Draw : IStateful<DrawState>
     public required string ValueName { get; init; }
     public DateOnly ValueOn { get; init; }
 
-    /// <summary>When on that day, where that was said; a value of the very day of sealing needs it.</summary>
+    /// <summary>The time of the announcement on that day, if given; required when the value is announced on the day of sealing.</summary>
     public DateTimeOffset? ValueAt { get; init; }
 
     /// <summary>Other departments that take part (部门联合抽查).</summary>
@@ -75,7 +75,7 @@ internal sealed class Draw : IStateful<DrawState>
     public DateTimeOffset? EnteredAt { get; set; }
     public DateTimeOffset? DrawnAt { get; set; }
 
-    /// <summary>Last Beijing day for visits, where that was said.</summary>
+    /// <summary>Last Beijing day for visits, if one was set.</summary>
     [FormField("查完的期限", Optional = true)]
     public DateOnly? VisitBy { get; set; }
 
@@ -119,7 +119,7 @@ internal sealed class Draw : IStateful<DrawState>
     }
 }
 
-/// <summary>The lists of a draw and its secret: nobody's before the last visit.</summary>
+/// <summary>The lists of a draw and its secret, which nobody may see before the last visit.</summary>
 internal sealed class DrawLists
 {
     /// <summary>Id of the draw.</summary>
@@ -155,7 +155,7 @@ internal sealed class DrawnSource
     public required string Id { get; init; }
     public required string DrawId { get; init; }
 
-    /// <summary>Place in the order drawn, from 1. Substitutes stand behind those of the draw itself.</summary>
+    /// <summary>Place in the order drawn, from 1. Substitutes come after the objects of the draw itself.</summary>
     public int Place { get; init; }
     public required string Class { get; init; }
     public required string EnterpriseId { get; init; }

@@ -3,7 +3,7 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Matters.Draws;
 
-/// <summary>The tasks of a draw whose own time has not come lie in an inbox as one row for each step: to send, to accept, to review.</summary>
+/// <summary>The tasks of a draw that are not due yet appear in an inbox as one row for each step: to send, to accept, to review.</summary>
 internal sealed class DrawInbox(MattersDb db) : IInboxSource
 {
     private const string Kind = "抽查";
@@ -47,7 +47,7 @@ internal sealed class DrawInbox(MattersDb db) : IInboxSource
             .ToList();
         if (max == 0 || steps.Count == 0)
             return new([], steps.Count);
-        // The officers of a county go for the city's draw too, which is none of their rows.
+        // Officers of a county also make visits for the city's draw, which is outside their query filter.
         var ids = steps.ConvertAll(same => same.Key.Draw);
         var draws = await db.Set<Draw>().IgnoreQueryFilters().AsNoTracking().Where(draw => ids.Contains(draw.Id)).ToDictionaryAsync(draw => draw.Id, ct);
         var rows = steps.ConvertAll(same =>

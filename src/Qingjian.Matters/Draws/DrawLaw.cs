@@ -38,7 +38,7 @@ internal sealed record Ratio(decimal? QuarterPercent = null, int? PerInspectorYe
     public int Least(int objects, int inspectors) =>
         Math.Min(objects, (int)Math.Ceiling(QuarterPercent is { } percent ? objects * percent / 100 : (PerInspectorYear ?? 0) * (decimal)inspectors / 4));
 
-    /// <summary>The least number of several areas together, divided among them by their objects so that none is lost.</summary>
+    /// <summary>Divides the joint minimum of several areas among them in proportion to their objects, losing nothing to rounding.</summary>
     public List<int> Shares(IReadOnlyList<int> objects, int inspectors)
     {
         var (min, all) = (Least(objects.Sum(), inspectors), Math.Max(1, objects.Sum()));

@@ -64,7 +64,7 @@ internal sealed class DrawSchedule
 
     public static bool IsSent(FieldTask task) => task.State is TaskState.Dispatched or TaskState.Accepted;
 
-    /// <summary>Why nobody goes to an enterprise any more; null where it works.</summary>
+    /// <summary>Why an enterprise can no longer be visited; null while it operates.</summary>
     public static DrawCause? Gone(SourceEnterprise? firm) =>
         firm?.State switch
         {
@@ -123,7 +123,7 @@ internal sealed class DrawSchedule
         return days.LastOrDefault() is { } why ? Of(who, why) : Full;
     }
 
-    /// <summary>Who completes a crew: the first of the reserve who share a free day with it. Those who stay to the last day are asked first.</summary>
+    /// <summary>Finds who completes a crew: the first of the reserve who share a free day with it. Those who stay until the last day are tried first.</summary>
     /// <returns>In the order of the reserve; null where too few can go.</returns>
     public List<string>? StepIn(IReadOnlyList<string> reserve, IReadOnlyList<string> staying, string objectId, string division)
     {
@@ -154,7 +154,7 @@ internal sealed class DrawSchedule
         return string.Join('；', reasons.OfType<string>().Prepend(count));
     }
 
-    // Without a substitute the same two go on another day. Where they cannot, a head has to name others.
+    // Without a substitute, the same two inspectors go on another day. If they cannot, a head has to name others.
     private DrawCause Workable(FieldTask task, DrawCause cause)
     {
         if (cause.Remedy != DrawRemedy.Inspector)

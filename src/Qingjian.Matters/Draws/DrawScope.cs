@@ -8,10 +8,10 @@ namespace Qingjian.Matters.Draws;
 /// <param name="Kinds">Kinds of source. Empty means all but the places that discharge nothing, such as a source of drinking water.</param>
 internal sealed record DrawScope(IReadOnlyList<string> Labels, IReadOnlyList<string> Industries, IReadOnlyList<string> Kinds)
 {
-    /// <summary>The least numbers of a quarter bind only a draw among all.</summary>
+    /// <summary>Whether the draw is targeted. The quarterly minimums apply only to a draw among all sources.</summary>
     public bool IsTargeted => Labels.Count + Industries.Count + Kinds.Count > 0;
 
-    /// <summary>Which sources meet it.</summary>
+    /// <summary>Builds the test for whether a source is in the scope.</summary>
     public async Task<Func<SourceEnterprise, bool>> Meets(MattersDb db, CancellationToken ct)
     {
         List<string> labels = [.. Labels];

@@ -3,7 +3,7 @@ using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Matters.Draws;
 
-/// <summary>Nobody draws twice: once the value is confirmed, no act leads back.</summary>
+/// <summary>Nobody draws twice: once the value is confirmed, no action leads back.</summary>
 internal static class DrawStateMachine
 {
     public static readonly StateMachine<Draw, DrawState> Table = new StateMachine<Draw, DrawState>("draw", "抽查")

@@ -4,8 +4,8 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Draws;
 
-/// <summary>递补 for all visits of one cause. The registry gives the cause and the seed gives the substitute, so whoever takes the act chooses neither.
-/// The tasks then wait to be sent out again.</summary>
+/// <summary>递补 for all visits of one cause. The registry gives the cause and the seed gives the substitute, so whoever takes the action chooses neither. The
+/// tasks then wait to be sent out again.</summary>
 internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISources sources, MakeDrawnTask maker, SecretBox secrets)
     : EntityAction<Draw, DrawSubstitutes.Request>
 {
@@ -57,7 +57,7 @@ internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISo
         return null;
     }
 
-    // The next of its class. One that has closed meanwhile is drawn too, and replaced in its turn.
+    // Draws the next object of the same class. An object that has closed meanwhile is drawn too, and then replaced in its turn.
     private async Task<bool> NextObject(Round round, DrawnSource gone, string? partners, string cause, UnitOfWork work)
     {
         var others = gone.Crew.Where(person => round.Lists.Inspectors.Any(each => each.PersonId == person && each.Department is not null)).ToList();
@@ -94,14 +94,14 @@ internal sealed class DrawSubstitutes(MattersDb db, DrawSchedules schedules, ISo
         return false;
     }
 
-    /// <summary>What one act knows, and the lines that it adds to the published file.</summary>
+    /// <summary>The working data of one action, and the lines that it adds to the published file.</summary>
     private sealed record Round(Draw Draw, DrawLists Lists, DrawReserve Reserve, DrawSchedule Schedule, List<DrawnSource> Drawn, int LinesBefore)
     {
         public List<DrawSubstitution> Lines { get; } = [];
 
         public string NameOf(string person) => Lists.Inspectors.First(each => each.PersonId == person).Name;
 
-        /// <summary>The crew with the next of the reserve for whoever drops out, or in its vacant places; null where too few can go.</summary>
+        /// <summary>Fills the crew from the reserve, replacing whoever drops out or filling its vacant places; null where too few can go.</summary>
         public List<string>? Staff(string objectId, string firm, string division, IReadOnlyList<string> crew, DrawCause cause)
         {
             var people = Lists.Inspectors.ToDictionary(each => each.Number, each => each.PersonId);

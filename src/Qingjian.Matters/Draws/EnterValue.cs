@@ -25,7 +25,7 @@ internal sealed class EnterValue : EntityAction<Draw, EnterValue.Request>
         return Task.FromResult<Refusal?>(null);
     }
 
-    /// <summary>The same text however it was typed: ordinary digits and signs, one space between two parts.</summary>
+    /// <summary>Normalises the typed value: half-width digits and signs, and one space between two parts.</summary>
     internal static string Plain(string value) =>
         string.Join(' ', string.Concat(value.Select(CodeText.Narrow)).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
 }

@@ -15,7 +15,7 @@ internal sealed partial record JointLists(Candidates.Lists Lists, IReadOnlyList<
     public IReadOnlyList<DrawPartner> Partners =>
         [.. Inspectors.GroupBy(each => each.Department).Select((of, at) => new DrawPartner($"{at + 1:00}", Class, [.. of.Select(each => each.Number)]))];
 
-    /// <summary>Pure: what was pasted in; the lists, or what is wrong with it, out. Without anything pasted the lists stay as they are.</summary>
+    /// <summary>A pure function that turns the pasted text into the lists, or into a refusal. With nothing pasted the lists stay as they are.</summary>
     /// <param name="lists">The bureau's own lists.</param>
     /// <param name="firms">Every enterprise of the area.</param>
     /// <param name="objects">A name or a credit code in each line.</param>
@@ -106,7 +106,7 @@ internal sealed partial record JointLists(Candidates.Lists Lists, IReadOnlyList<
     [GeneratedRegex(@"(?<!\p{Lo})(\p{Lo})[ \u3000]+(\p{Lo})(?!\p{Lo})")]
     private static partial Regex Padded();
 
-    // The heads of a table come along when it is copied, and so do running numbers.
+    // Skips the header row and the running numbers, which are often copied with a table.
     private static List<string[]> Rows(string? pasted, string head) =>
         [
             .. (pasted ?? "")

@@ -5,13 +5,13 @@ namespace Qingjian.Matters.Draws;
 /// <param name="Inspectors">Their names.</param>
 internal sealed record JointPartner(string Department, IReadOnlyList<string> Inspectors);
 
-/// <summary>Holds the departments of a joint draw against the register, and offers the inspectors whom they brought before.</summary>
+/// <summary>Checks the departments of a joint draw against the register, and offers the inspectors whom they sent before.</summary>
 internal sealed class JointPartners(MattersDb db, IUnits units)
 {
     private const int MaxPeople = 2000;
     private const int LongestName = 30;
 
-    /// <summary>Under the names that the departments have today, those of the latest draw first. A void draw offers nobody.</summary>
+    /// <summary>The inspectors of earlier draws under their departments' present names, those of the latest draw first. Voided draws are skipped.</summary>
     public async Task<List<JointPartner>> Earlier(CancellationToken ct)
     {
         var book = await units.Book(ct);
@@ -32,7 +32,7 @@ internal sealed class JointPartners(MattersDb db, IUnits units)
         ];
     }
 
-    /// <summary>What was chosen, with each department under its full name; or what is wrong with it.</summary>
+    /// <summary>Returns the chosen partners, each department under its full name, or a refusal.</summary>
     public async Task<Outcome<List<JointPartner>>> Read(IReadOnlyList<JointPartner> chosen, CancellationToken ct)
     {
         var (book, read) = (await units.Book(ct), new List<JointPartner>());

@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Matters.Draws;
 
-/// <summary>Key units that work today, and whose draw brought officers to them in the days that are asked.</summary>
+/// <summary>The key units that operate today, and whether a draw sent officers to them in the requested period.</summary>
 internal sealed class KeyCheckSet(MattersDb db, ISources sources) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, bool ByCity, bool ByCounty) : CountedRow(Title, Path, Division, null);
@@ -30,7 +30,7 @@ internal sealed class KeyCheckSet(MattersDb db, ISources sources) : IStoredDatas
             .Between(slice, task => task.FeedbackAt)
             .Select(task => new { task.EnterpriseId, task.DrawId })
             .ToListAsync(ct);
-        // A draw of the city is none of a county's rows, and it has sent officers there all the same.
+        // A city's draw is not among a county's rows, although it sent officers to that county too.
         var ofCounties = await db.Set<Draw>().EvenWithheld().Where(draw => !draw.Division.EndsWith("00")).Select(draw => draw.Id).ToHashSetAsync(ct);
         var byCounty = visits.ToLookup(visit => visit.EnterpriseId, visit => ofCounties.Contains(visit.DrawId!));
         return

@@ -103,7 +103,7 @@ internal static class ListDraws
         public bool Reassigned { get; init; }
     }
 
-    /// <summary>What was drawn with its visits, in the order drawn.</summary>
+    /// <summary>The drawn objects with their visits, in the order drawn.</summary>
     internal static IQueryable<Visit> Visits(MattersDb db, string drawId) =>
         from source in db.Set<DrawnSource>().IgnoreQueryFilters().AsNoTracking()
         join task in db.Tasks.IgnoreQueryFilters().AsNoTracking() on source.TaskId equals task.Id
@@ -111,7 +111,8 @@ internal static class ListDraws
         orderby source.Place
         select new Visit(source, task);
 
-    /// <summary>The same, where a task that was merged into another and has no result of its own stands for the visit that it joined.</summary>
+    /// <summary>The drawn objects with their visits. A task that was merged into another and has no result of its own is represented by the visit that it
+    /// joined.</summary>
     internal static async Task<List<Visit>> Results(MattersDb db, string drawId, CancellationToken ct)
     {
         var visits = await Visits(db, drawId).ToListAsync(ct);

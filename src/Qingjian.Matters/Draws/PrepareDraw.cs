@@ -17,7 +17,7 @@ internal static class PrepareDraw
     /// <param name="ValueOn">Beijing day it is made known; after today.</param>
     /// <param name="PublishBy">Last Beijing day to end all visits and publish the lists.</param>
     /// <param name="Counts">How many of each class, by its code; the least number where none is given.</param>
-    /// <param name="Percents">The same as a share of the class in per cent, rounded up, for a class without a count.</param>
+    /// <param name="Percents">The number to draw as a share of the class in per cent, rounded up, for a class without a count.</param>
     /// <param name="VisitBy">Last Beijing day for visits; without it, that of publication.</param>
     /// <param name="Labels">With industries and kinds: whom the draw is confined to (定向抽查).</param>
     /// <param name="Matters">Codes of the matters of the catalogue that are checked; without any, all that concern an object.</param>
@@ -180,7 +180,8 @@ internal static class PrepareDraw
         var (id, secret) = (NewId.Make(), RandomNumberGenerator.GetBytes(Drawing.SecretBytes));
         var inspectors = lists.Areas.Select((each, at) => new NumberedInspector($"{at + 1:000}", each.Key.PersonId, each.Key.Name)).ToList();
         var numbers = inspectors.ToDictionary(each => each.PersonId, each => each.Number);
-        // Some may enforce in one county only: the share is counted where inspectors are fewest, or those who go everywhere would be used up.
+        // Some inspectors may enforce in one county only. The load limit is calculated for the area with the fewest inspectors, or those who may go everywhere
+        // would be used up.
         var fewest = lists.Areas.SelectMany(each => each).CountBy(area => area).Select(each => each.Value).Where(near => near >= law.On(today).Team);
         var drawable = lists.Objects.Select(each => each.Id).ToHashSet();
         var pool = new DrawPool(
@@ -235,13 +236,13 @@ internal static class PrepareDraw
                 LeftOut = lists.LeftOut,
             }
         );
-        // The log of evidence bears the digests from this moment on.
+        // From this moment on the evidence log contains the digests.
         var work = workflow.BeginCreate(draw, "seal", $"封存{quotas.Sum(quota => quota.Objects)}家对象和{inspectors.Count}名检查人员的名单", ct);
         await workflow.Commit(draw, work.AddEvidenceDetail(new { draw.PoolDigest, draw.SecretDigest }));
         return new Prepared(id);
     }
 
-    // Pure: what the lists hold and what was asked, in; the numbers to draw or the refusal, out.
+    // A pure function that turns the lists and the requested counts into the numbers to draw, or into a refusal.
     internal static Outcome<IReadOnlyList<Quota>> Decide(Candidates.Lists lists, IReadOnlyDictionary<string, int> counts, int team)
     {
         var quotas = lists.Quotas.Select(quota => quota with { Count = counts.GetValueOrDefault(quota.Code, quota.Least) }).ToList();

@@ -51,7 +51,7 @@ internal static class PublicDraws
         draws.MapGet("/{id}/file", Download).Open().WithSummary("下载双随机抽查的核验文件");
     }
 
-    // Strangers have no area: what is public is read past the filter.
+    // Anonymous visitors have no area, so public data is read without the query filter.
     private static IQueryable<Draw> All(MattersDb db) => db.Set<Draw>().IgnoreQueryFilters().AsNoTracking();
 
     private static async Task<Ok<Page<Row>>> List([AsParameters] ListQuery query, MattersDb db, CancellationToken ct) =>

@@ -2,7 +2,8 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Draws;
 
-/// <summary>公开: once the last visit is over, lists, secret and results are everybody's. Each department of a joint draw gets its results in a letter.</summary>
+/// <summary>公开: once the last visit is over, the lists, the secret and the results become public. Each department of a joint draw gets its results in a
+/// letter.</summary>
 [Issues("JOINT")]
 internal sealed class PublishDraw(MattersDb db) : EntityAction<Draw, EmptyRequest>
 {
@@ -52,7 +53,8 @@ internal sealed class PublishDraw(MattersDb db) : EntityAction<Draw, EmptyReques
     }
 }
 
-/// <summary>先公开已办结的: from now on each visit is public when it has ended. The secret would name the others, so it waits for the last one.</summary>
+/// <summary>先公开已办结的: from now on each visit is public when it has ended. The secret would reveal the remaining objects, so it is published only after the last
+/// visit.</summary>
 internal sealed class PublishFinished(MattersDb db) : EntityAction<Draw, EmptyRequest>
 {
     public override Task<bool> IsOffered(Draw entity, UnitOfWork work) => Task.FromResult(entity.PartlyAt is null);

@@ -14,11 +14,11 @@ internal static class ReadDrawProgress
 
     internal sealed record County(string Division, string Name, Tally Tally);
 
-    /// <summary>Numbers up to a day: planned; done and closed, up to today; what can still be reached, from today.</summary>
+    /// <summary>Cumulative numbers for a day: planned; done and closed, for days up to today; and the forecast, for later days.</summary>
     /// <param name="Planned">From today on, null for a reader who does not head the visits.</param>
     internal sealed record Day(DateOnly On, int? Planned, int? Done, int? Closed, int? Forecast);
 
-    /// <param name="Key">For the act that draws substitutes.</param>
+    /// <param name="Key">For the action that draws substitutes.</param>
     internal sealed record Cause(string Key, DrawRemedy Remedy, string Words, IReadOnlyList<string> TaskIds);
 
     /// <summary>A visit that has not ended.</summary>
@@ -132,7 +132,7 @@ internal static class ReadDrawProgress
                 heads ? await OpenVisits(db, id, unstaffed, divisions, ct) : []
             );
 
-        // By the approved days; what has none is counted at an even pace.
+        // Counts visits by their approved days; visits without a day are spread evenly.
         int Planned(List<Line> some, DateOnly day) =>
             day >= last
                 ? some.Count
@@ -160,7 +160,7 @@ internal static class ReadDrawProgress
             );
     }
 
-    // A task that was merged into another is as far as that one.
+    // A task that was merged into another shows that task's progress.
     private static async Task<List<Line>> Lines(MattersDb db, string drawId, CancellationToken ct)
     {
         var lines = await Read(db.Tasks.IgnoreQueryFilters().Where(task => task.DrawId == drawId));

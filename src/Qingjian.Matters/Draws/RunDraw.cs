@@ -4,7 +4,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Draws;
 
-/// <summary>复核并抽取: a second person types the public value too; what follows from it becomes tasks, each with the two inspectors drawn.</summary>
+/// <summary>复核并抽取: a second person types the public value too. The objects drawn from it become tasks, each with the two inspectors drawn.</summary>
 internal sealed class RunDraw(MattersDb db, ISources sources, MakeDrawnTask maker, SecretBox secrets) : EntityAction<Draw, EnterValue.Request>
 {
     public override Task<Refusal?> Guard(Draw entity, UnitOfWork work) =>
@@ -27,7 +27,7 @@ internal sealed class RunDraw(MattersDb db, ISources sources, MakeDrawnTask make
             var task = await maker.For(entity, objects[pick.Id], firm, own, work.Cancellation);
             if (team.FindAll(each => each.Department is not null) is [_, ..] partners)
                 task.Partners = string.Join("，", partners.Select(each => $"{each.Department} {each.Name}"));
-            // The lists are sealed, so it stays drawn; but nobody of this area may go there any more.
+            // An enterprise that has moved away stays drawn, because the lists are sealed, but nobody of this area may visit it any more.
             var moved = firm is null && pick.Class != Candidates.Bodies;
             if (moved)
                 (task.State, task.ClosedAt) = (TaskState.Dismissed, work.Now);

@@ -19,7 +19,7 @@ internal static class SendDrawn
     );
 
     /// <param name="Count">How many tasks were sent out.</param>
-    /// <param name="Left">Those that were not, and why.</param>
+    /// <param name="Left">The tasks that were not sent, and why.</param>
     /// <param name="Remote">Tasks about enterprises of the positive list, which are checked off-site.</param>
     /// <param name="Rest">Those that a further call will send.</param>
     /// <param name="PerDay">The number for a day by which they were spread.</param>

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Draws;
 /// <summary>Gives visits their days. A pair does its visits together where it can, so that nobody changes partners within a day without need.</summary>
 internal static class VisitDays
 {
-    /// <summary>More visits of one inspector on a day are never planned unasked.</summary>
+    /// <summary>The most visits of one inspector on a day that are planned when no limit is given.</summary>
     private const int MaxUnasked = 6;
 
     /// <param name="Id">The task.</param>
@@ -28,7 +28,8 @@ internal static class VisitDays
         return max < MaxUnasked && Place(wanted, booked, max + 1) is var fuller && fuller.Placed.Count > plan.Placed.Count ? fuller : plan;
     }
 
-    /// <summary>Pure: the earliest days on which nobody has more than so many visits. Whoever has the fewest days to choose from comes first.</summary>
+    /// <summary>Pure: places each visit on the earliest day on which nobody exceeds the given number of visits. Visits with the fewest possible days are placed
+    /// first.</summary>
     public static Plan Place(IReadOnlyList<Wanted> wanted, IReadOnlyList<Booked> booked, int max)
     {
         var partners = new Dictionary<(string Person, DateOnly Day), List<string>>();

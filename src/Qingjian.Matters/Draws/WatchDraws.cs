@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Draws;
 
-/// <summary>Publishes a draw whose visits are over. Of one that is not finished on its last day, the finished visits are published.</summary>
+/// <summary>Publishes a draw whose visits are over. If a draw is unfinished on its last day, its finished visits are published.</summary>
 [Job("双随机结果公开")]
 internal sealed class WatchDraws(MattersDb db, Workflow<Draw> workflow) : IRecurringJob
 {
@@ -14,7 +14,7 @@ internal sealed class WatchDraws(MattersDb db, Workflow<Draw> workflow) : IRecur
     }
 }
 
-/// <summary>Tells whoever dispatches when visits that were sent out can no longer take place: an inspector has left, a firm has closed.</summary>
+/// <summary>Notifies the dispatchers when visits that were sent out can no longer take place: an inspector has left, or a firm has closed.</summary>
 [Job("双随机排期核对")]
 internal sealed class CheckDrawnVisits(MattersDb db, DrawSchedules schedules, Workflow<Draw> workflow) : IRecurringJob
 {
@@ -29,7 +29,7 @@ internal sealed class CheckDrawnVisits(MattersDb db, DrawSchedules schedules, Wo
     }
 }
 
-/// <summary>Puts the draw before whoever dispatches, or takes it away again.</summary>
+/// <summary>Puts the draw into the dispatchers' inbox, or takes it out again.</summary>
 internal sealed class NoteBlocked : EntityAction<Draw, NoteBlocked.Found>
 {
     internal sealed record Found(int Visits);

@@ -26,7 +26,7 @@ internal static class BeginDuties
 
     public static void Map(RouteGroupBuilder duties) => duties.MapPost("/", Handle).Requires(Permission.TriageClues).WithSummary("建立责任清单");
 
-    // A task may hold both words too, but has no cell that is called 牵头单位.
+    // Whether a line is the header row. A task may contain both words too, but has no cell that is called 牵头单位.
     private static bool IsHeading(string line) =>
         line.Contains("任务", StringComparison.Ordinal)
         && line.Split(['\t', '，', ',', ';', '；', '、', ' ', '　'])
@@ -42,7 +42,7 @@ internal static class BeginDuties
         if (request.Template == Template.Own)
         {
             var rows = (request.Lines ?? "").Split('\n').Select(line => line.Trim()).Where(line => line.Length > 0).ToList();
-            // The heads of a table come along when it is copied.
+            // Skips the header row, which is often copied with the table.
             if (rows is [var head, ..] && IsHeading(head))
                 rows.RemoveAt(0);
             if (name.Length == 0 || rows.Count == 0)

@@ -6,7 +6,7 @@ using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Matters.Duties;
 
-/// <summary>Counts how far a task is by its measure.</summary>
+/// <summary>Calculates a task's progress from its measure.</summary>
 internal sealed class CountDuty(MattersDb db)
 {
     /// <param name="Words">The count as people read it.</param>
@@ -16,7 +16,7 @@ internal sealed class CountDuty(MattersDb db)
         /// <summary>A task whose goal is met waits for somebody to confirm it.</summary>
         public void Enter(DutyItem item, UnitOfWork work)
         {
-            // Whoever sent it back knows more than the count: it is not reported again by itself.
+            // A task that somebody sent back is not reported again automatically, because that person knows more than the count.
             if (Reached && item.ReportedBy is null)
                 (item.ReportedBy, item.State) = (Caller.System.PersonId, DutyState.Reported);
             (item.Percent, item.Progress, item.ChangedAt) = (Percent, Words, work.Now);

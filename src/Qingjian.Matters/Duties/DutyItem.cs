@@ -36,7 +36,7 @@ internal sealed class DutyItem : IStateful<DutyState>, IWithdrawable
     [FormField("配合单位", Optional = true)]
     public string Support { get; init; } = "";
 
-    /// <summary>The leading unit where it is one of the house; else whoever keeps the list reports for it.</summary>
+    /// <summary>The leading unit, if it is an organisation of this installation; otherwise whoever maintains the list reports for it.</summary>
     public string? LeadOrganisationId { get; init; }
     public required string BegunBy { get; init; }
     public DateOnly DueOn { get; set; }
@@ -47,7 +47,7 @@ internal sealed class DutyItem : IStateful<DutyState>, IWithdrawable
     [FormField("进展", MaxLength = 2000)]
     public string? Progress { get; set; }
 
-    /// <summary>What the house counts to tell how far it is; null where people report it.</summary>
+    /// <summary>What the program counts to measure the item's progress; null where people report the progress.</summary>
     public DutyMeasure? Measure { get; set; }
 
     /// <summary>Steps on the way, the earliest first.</summary>
@@ -79,7 +79,7 @@ internal sealed class DutyItem : IStateful<DutyState>, IWithdrawable
                         Organisation = LeadOrganisationId,
                         People = LeadOrganisationId is null ? [BegunBy] : [],
                         Due = BeijingTime.EndOf(NextOn),
-                        // A list of a year would bury what is to be done today.
+                        // The entry appears only 30 days ahead, or a whole year's list would bury today's work.
                         ShowsFrom = BeijingTime.StartOf(NextOn.AddDays(-30)),
                         EscalatesWhenDue = true,
                     },

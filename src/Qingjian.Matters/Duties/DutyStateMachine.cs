@@ -3,7 +3,7 @@ using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Matters.Duties;
 
-/// <summary>Progress is reported until it is whole; somebody else confirms it.</summary>
+/// <summary>Progress is reported until the task is complete; somebody else confirms it.</summary>
 internal static class DutyStateMachine
 {
     public static readonly StateMachine<DutyItem, DutyState> Table = new StateMachine<DutyItem, DutyState>("duty-item", "任务", topic: "duties")
@@ -46,7 +46,7 @@ internal sealed class ReportProgress(FileStore files) : EntityAction<DutyItem, R
     }
 }
 
-/// <summary>调整期限, with its reason on the time line.</summary>
+/// <summary>调整期限, with its reason in the history.</summary>
 internal sealed class Postpone : EntityAction<DutyItem, Postpone.Request>
 {
     internal sealed record Request(long Version, [FormField("新的期限")] DateOnly DueOn, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;

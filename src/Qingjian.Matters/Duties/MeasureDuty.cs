@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Duties;
 
-/// <summary>What the house can count of a task by itself, in its area and the year of its last day.</summary>
+/// <summary>What the program can count of a task by itself, in the task's area and the year of its due date.</summary>
 internal enum DutyMeasure
 {
     [Label("年度检查计划的完成数")]
@@ -19,7 +19,7 @@ internal enum DutyMeasure
     Complaints,
 }
 
-/// <summary>按系统数据计算: from now on the house says how far the task is. Without a measure people report it again.</summary>
+/// <summary>按系统数据计算: from now on the program calculates the task's progress. Without a measure people report the progress again.</summary>
 internal sealed class MeasureDuty(CountDuty count) : EntityAction<DutyItem, MeasureDuty.Request>
 {
     internal sealed record Request(long Version, [FormField("计算方式", Optional = true, Hint = "每小时重新计算；不选则改回人工报进展")] DutyMeasure? Measure = null)
@@ -35,7 +35,7 @@ internal sealed class MeasureDuty(CountDuty count) : EntityAction<DutyItem, Meas
     }
 }
 
-/// <summary>The count has changed.</summary>
+/// <summary>Applies a changed count to the task.</summary>
 internal sealed class RecountDuty : EntityAction<DutyItem, CountDuty.Counted>
 {
     public override Task<Refusal?> Execute(DutyItem entity, CountDuty.Counted request, UnitOfWork work)

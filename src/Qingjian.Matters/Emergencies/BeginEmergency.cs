@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Emergencies;
 
-/// <summary>接报 of an event, or the beginning of a drill: the steps and their clocks start at once.</summary>
+/// <summary>Registers the report (接报) of an emergency, or the start of a drill. The response steps and their deadlines start at once.</summary>
 internal static class BeginEmergency
 {
     internal sealed record Request(

@@ -36,7 +36,8 @@ internal enum EmergencyLevel
 /// <param name="Note">How it went.</param>
 internal sealed record ResponseStep(string Name, DateTimeOffset DueAt, DateTimeOffset? DoneAt, string? By, string? Note);
 
-/// <summary>突发环境事件, or a drill of one: steps with their clocks, monitoring points and rounds, reports, what was learned.</summary>
+/// <summary>突发环境事件 (an environmental emergency), or a drill of one: the response steps with their deadlines, monitoring points and rounds, reports and lessons
+/// learned.</summary>
 internal sealed class Emergency : IStateful<EmergencyState>, IWithdrawable
 {
     public required string Id { get; init; }
@@ -45,7 +46,7 @@ internal sealed class Emergency : IStateful<EmergencyState>, IWithdrawable
     [FormField("名称", MaxLength = 60)]
     public required string Title { get; init; }
 
-    /// <summary>应急演练: everything is the same, and everywhere it says so.</summary>
+    /// <summary>应急演练 (a drill): handled exactly like a real emergency, and marked as a drill everywhere.</summary>
     [FormField("这是演练", Optional = true)]
     public bool Drill { get; init; }
     public EmergencyLevel Level { get; set; }
@@ -71,7 +72,7 @@ internal sealed class Emergency : IStateful<EmergencyState>, IWithdrawable
     public IReadOnlyList<WatchPoint> Points { get; set; } = [];
     public IReadOnlyList<WatchValue> Values { get; set; } = [];
 
-    /// <summary>Limits that were set for this event, for factors that the standard of a point has none for.</summary>
+    /// <summary>Limits set for this event, covering factors for which the standard of a monitoring point has no limit.</summary>
     public IReadOnlyList<WatchLimit> Limits { get; set; } = [];
     public IReadOnlyList<UsedSupply> Supplies { get; set; } = [];
     public DrillNotes? DrillNotes { get; set; }
@@ -81,14 +82,14 @@ internal sealed class Emergency : IStateful<EmergencyState>, IWithdrawable
     [FormField("经验教训", MaxLength = 5000)]
     public string? Lessons { get; set; }
 
-    /// <summary>Who assessed the harm, and what it came to; null where nobody did.</summary>
+    /// <summary>Who assessed the damage, and the result; null if there was no assessment.</summary>
     public string? Assessment { get; set; }
     public EmergencyState State { get; set; }
     public long Version { get; set; }
 
     public string Named => Drill ? $"【演练】{Title}" : Title;
 
-    /// <summary>Marks a step as done, where it is still open: a report or a sample is the step.</summary>
+    /// <summary>Marks a step as done if it is still open. Issuing a report or entering a sample also completes the matching step.</summary>
     public void Complete(string step, UnitOfWork work, string note) =>
         Steps = [
             .. Steps.Select(each => each.Name == step && each.DoneAt is null ? each with { DoneAt = work.Now, By = work.Caller.Name, Note = note } : each),

@@ -7,7 +7,7 @@ internal sealed class EmergencyLaw(IOptions<StorageOptions> storage)
 {
     private readonly LawTable<EmergencySteps> steps = new(storage.Value, "emergency-steps");
 
-    /// <summary>What has to be done about an event, with its last moments.</summary>
+    /// <summary>Builds the response steps for an event, each with its deadline.</summary>
     public IReadOnlyList<ResponseStep> For(EmergencyLevel level, DateTimeOffset since, DateOnly day) =>
         [
             .. steps

@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Matters.Emergencies;
 
-/// <summary>Holds the values of an event against the standards of environmental quality that were in force on the day of the sample.</summary>
+/// <summary>Compares the values of an event with the environmental quality standards that were in force on the day of the sample.</summary>
 internal sealed class EmergencyLimits(IOptions<StorageOptions> storage)
 {
     private const string PerLitre = "mg/L";
@@ -46,7 +46,7 @@ internal sealed class EmergencyLimits(IOptions<StorageOptions> storage)
         return $"{figures} {limit.Unit}".Trim();
     }
 
-    /// <summary>What can be said of a value: 超标, 达标, or why neither.</summary>
+    /// <summary>Describes the verdict on a value: 超标, 达标, or the reason why it could not be judged.</summary>
     public static string Verdict(WatchValue value) =>
         value switch
         {
@@ -57,7 +57,7 @@ internal sealed class EmergencyLimits(IOptions<StorageOptions> storage)
 
     public static bool IsJudged(WatchValue value) => value.Over || value is { Limit: not null, Open: null };
 
-    /// <summary>Sums values up without calling those that nobody could judge good.</summary>
+    /// <summary>Summarises the values. A value that could not be judged is not counted as compliant.</summary>
     public static string Summary(IReadOnlyCollection<WatchValue> values)
     {
         var (over, open) = (values.Count(each => each.Over), values.Count(each => !IsJudged(each)));
@@ -101,7 +101,8 @@ internal sealed class EmergencyLimits(IOptions<StorageOptions> storage)
             };
     }
 
-    /// <summary>The limit of a factor at a point: of its standard, else one that was set for the event, else that of sources of drinking water.</summary>
+    /// <summary>Finds the limit of a factor at a point: first in the point's standard, then among the limits set for the event, then among those for drinking
+    /// water sources.</summary>
     public WatchLimit? Of(Emergency entity, WatchPoint point, string factor, DateOnly day)
     {
         var (known, key) = (Named(factor, day).ToList(), KeyOf(factor, day));

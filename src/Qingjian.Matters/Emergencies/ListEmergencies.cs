@@ -26,10 +26,10 @@ internal static class ListEmergencies
         DrillNotes? DrillNotes
     );
 
-    /// <summary>A line of the monitoring plan with the limit that held when the event was reported; null where none is known.</summary>
+    /// <summary>A line of the monitoring plan with the limit that applied when the event was reported; the limit is null if none is known.</summary>
     internal sealed record Planned(WatchPlan.Line Line, WatchLimit? Limit, string? LimitText);
 
-    /// <summary>Who and what is at hand.</summary>
+    /// <summary>The people, supplies and enterprises near an event.</summary>
     internal sealed record Near(IReadOnlyList<Help> People, IReadOnlyList<Supply> Supplies, IReadOnlyList<Neighbour> Neighbours);
 
     internal sealed record Help(string Name, string Unit);

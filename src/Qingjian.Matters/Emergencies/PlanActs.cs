@@ -34,10 +34,10 @@ internal sealed class DraftWatchPlan : EntityAction<Emergency, DraftWatchPlan.Re
     }
 }
 
-/// <summary>调整点位: its line of the plan changes, or a slip in it is put right. Its values are judged anew.</summary>
+/// <summary>调整点位: the point's line of the plan changes, or an entry mistake in it is corrected. The point's values are judged anew.</summary>
 internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits limits) : EntityAction<Emergency, AdjustWatchPoint.Request>
 {
-    /// <param name="Point">Its name so far.</param>
+    /// <param name="Point">The current name of the point.</param>
     internal sealed record Request(
         long Version,
         string Point,
@@ -97,7 +97,7 @@ internal sealed class AdjustWatchPoint(IDivisions divisions, EmergencyLimits lim
     }
 }
 
-/// <summary>设定参照限值 for a factor that the standard of a point says nothing of. Set again, it replaces the earlier one.</summary>
+/// <summary>设定参照限值: sets a reference limit for a factor that the standard of a point does not cover. Setting it again replaces the earlier limit.</summary>
 internal sealed class SetWatchLimit(EmergencyLimits limits) : EntityAction<Emergency, SetWatchLimit.Request>
 {
     internal sealed record Request(
@@ -123,7 +123,7 @@ internal sealed class SetWatchLimit(EmergencyLimits limits) : EntityAction<Emerg
     }
 }
 
-/// <summary>撤销监测结果 that was entered for the wrong point, factor or round. The time line keeps it.</summary>
+/// <summary>撤销监测结果: removes a value that was entered for the wrong point, factor or round. The value remains in the history.</summary>
 internal sealed class StrikeValue : EntityAction<Emergency, StrikeValue.Request>
 {
     internal sealed record Request(long Version, int Round, string Point, string Factor, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;
@@ -138,7 +138,7 @@ internal sealed class StrikeValue : EntityAction<Emergency, StrikeValue.Request>
     }
 }
 
-/// <summary>终止响应: no more samples are due, and what was missed until now stays on record.</summary>
+/// <summary>终止响应: no more samples are due, and the samples missed so far stay on record.</summary>
 internal sealed class EndResponse : EntityAction<Emergency, ReasonRequest>
 {
     public override Task<Refusal?> Execute(Emergency entity, ReasonRequest request, UnitOfWork work)

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Emergencies;
 
-/// <summary>登记物资: how much of a thing has come from one place in all. Entered again, it replaces the earlier amount.</summary>
+/// <summary>登记物资: the total amount of an item that has come from one place. Entered again, it replaces the earlier amount.</summary>
 internal sealed class RecordSupply : EntityAction<Emergency, RecordSupply.Request>
 {
     internal sealed record Request(
@@ -23,7 +23,7 @@ internal sealed class RecordSupply : EntityAction<Emergency, RecordSupply.Reques
     }
 }
 
-/// <summary>演练记录: who took part, what was practised, and what it showed. The time line keeps each wording.</summary>
+/// <summary>演练记录: who took part, what was practised, and what the drill showed. The history keeps each wording.</summary>
 internal sealed class RecordDrill : EntityAction<Emergency, RecordDrill.Request>
 {
     internal sealed record Request(

@@ -12,7 +12,7 @@ internal enum ReportKind
     Final,
 }
 
-/// <summary>编发快报 (突发环境事件信息报告办法): what the house knows stands in it, the rest is written.</summary>
+/// <summary>编发快报 (突发环境事件信息报告办法): the program fills in what it knows, and the user writes the rest.</summary>
 [Issues("EMERGENCY")]
 internal sealed class ReportEmergency(MattersDb db) : EntityAction<Emergency, ReportEmergency.Request>
 {
@@ -55,7 +55,7 @@ internal sealed class ReportEmergency(MattersDb db) : EntityAction<Emergency, Re
                 ),
                 new("处置情况和下一步", request.Text.Trim()),
             ],
-            // A drill leaves no gap in the numbers of real reports.
+            // Drills are numbered separately, so that they leave no gap in the numbers of real reports.
             entity.Drill
                 ? $"演练快报〔{work.Today.Year}〕{await db.NextNumber("drill-report", entity.Division, work.Today.Year, work.Cancellation)}号"
                 : null

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Emergencies;
 
-/// <summary>完成步骤: one that is named, so that two people who do the same do not complete two.</summary>
+/// <summary>完成步骤: the request names the step, so that two people who complete the same step do not complete two different steps.</summary>
 internal sealed class DoStep : EntityAction<Emergency, DoStep.Request>
 {
     internal sealed record Request(long Version, [FormField("步骤", MaxLength = 40)] string Name, [FormField("完成情况", MaxLength = 500)] string Note) : IRequest;
@@ -90,10 +90,10 @@ internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergenc
         var values = new List<WatchValue>();
         foreach (var line in request.Lines.Split('\n').Select(each => each.Trim()).Where(each => each.Length > 0))
         {
-            // The name of a point may hold blanks.
+            // The name of a point may contain spaces.
             var point = entity.Points.Where(each => Begins(line, each.Name)).MaxBy(each => each.Name.Length);
             var cells = Cells(line[(point?.Name.Length ?? 0)..]);
-            // The page offers a line for each factor of the plan; what was not measured stays without a value.
+            // The page offers a line for each factor of the plan; a factor that was not measured has no value.
             if (point is not null && cells.Count == 1 && WatchPlan.FactorsOf(point).Contains(cells[0]))
                 continue;
             if (point is null || cells.Count < 2 || work.CheckNow([Readable], cells[1]) is not null)
@@ -111,7 +111,7 @@ internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergenc
         }
         if (values.Count == 0)
             return Task.FromResult<Refusal?>(Refusal.OfField("watch-line", "lines", "请在点位和项目后面填上数值。"));
-        // What is entered again for the same round corrects what stood there.
+        // A value entered again for the same round replaces the earlier value.
         var before = entity.Values.Where(each => values.Exists(now => now.Round == each.Round && now.Point == each.Point && now.Factor == each.Factor)).ToList();
         entity.Values = [.. entity.Values.Except(before), .. values];
         entity.Complete("布点监测", work, $"第{round}轮监测");
@@ -130,7 +130,7 @@ internal sealed class EnterRound(EmergencyLimits limits) : EntityAction<Emergenc
     private static List<string> Cells(string text) => [.. WatchPlan.Between().Split(text).Select(UserInput.Text).Where(cell => cell.Length > 0)];
 }
 
-/// <summary>调整级别: open steps take the times of the new one, counted from the same moment.</summary>
+/// <summary>调整级别: open steps get the deadlines of the new level, still counted from the time of the report.</summary>
 internal sealed class ChangeLevel(EmergencyLaw law) : EntityAction<Emergency, ChangeLevel.Request>
 {
     internal sealed record Request(long Version, [FormField("级别")] EmergencyLevel Level, [FormField("依据", MaxLength = 500)] string Reason) : IRequest, IHasReason;
@@ -147,7 +147,7 @@ internal sealed class ChangeLevel(EmergencyLaw law) : EntityAction<Emergency, Ch
     }
 }
 
-/// <summary>总结: what was learned.</summary>
+/// <summary>总结: records the lessons learned.</summary>
 internal sealed class ReviewEmergency : EntityAction<Emergency, ReviewEmergency.Request>
 {
     internal sealed record Request(

@@ -1,12 +1,13 @@
 namespace Qingjian.Matters.Emergencies;
 
-/// <summary>应急监测方案 against what came. A frequency cuts the time into equal stretches, and each wants one sample, whenever within it.</summary>
+/// <summary>Compares the 应急监测方案 (monitoring plan) with the samples received. The frequency divides time into equal intervals, and each interval needs one
+/// sample, taken at any time within it.</summary>
 internal static partial class WatchPlan
 {
     /// <summary>One factor at one point.</summary>
-    /// <param name="DueAt">End of the stretch after the last one with a sample; null where none is wanted.</param>
-    /// <param name="Missed">Stretches that ended without a sample.</param>
-    /// <param name="Good">How many of the latest values in a row kept their limit.</param>
+    /// <param name="DueAt">The end of the interval after the last sampled one; null if no sample is required.</param>
+    /// <param name="Missed">The number of intervals that ended without a sample.</param>
+    /// <param name="Good">How many of the latest consecutive values were within their limit.</param>
     internal sealed record Line(string Point, string Factor, DateTimeOffset? DueAt, int Missed, int Good);
 
     public static IReadOnlyList<string> FactorsOf(WatchPoint point) => [.. Between().Split(point.Factors).Where(each => each.Length > 0).Distinct()];
@@ -16,7 +17,7 @@ internal static partial class WatchPlan
         from factor in FactorsOf(point).Concat(entity.Values.Where(value => value.Point == point.Name).Select(value => value.Factor)).DistinctBy(UserInput.NameKey)
         select LineOf(entity, point, factor, now);
 
-    /// <summary>What a point has missed in all, to be kept when its line of the plan ends.</summary>
+    /// <summary>Counts all the samples that a point has missed. The count is stored when the point's line of the plan ends.</summary>
     public static int MissedAt(Emergency entity, WatchPoint point, DateTimeOffset now) =>
         point.MissedBefore + FactorsOf(point).Sum(factor => LineOf(entity, point, factor, now).Missed);
 
@@ -33,7 +34,7 @@ internal static partial class WatchPlan
         return new(point.Name, factor, since + (every * (taken.DefaultIfEmpty(-1).Max() + 2)), over - taken.Count(stretch => stretch < over), good);
     }
 
-    // The comma of 1,2-二氯乙烷 parts nothing.
+    // The comma in 1,2-二氯乙烷 is not a separator.
     [GeneratedRegex(@"[\s、;；]+|[,，](?!\d)|(?<!\d)[,，]")]
     public static partial Regex Between();
 }

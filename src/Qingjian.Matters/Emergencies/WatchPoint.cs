@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Emergencies;
 
-/// <summary>What the values of a point are held against.</summary>
+/// <summary>The standard that the values of a point are compared with.</summary>
 internal enum WatchStandard
 {
     [Label("地表水Ⅰ类")]
@@ -32,11 +32,11 @@ internal enum WatchStandard
 }
 
 /// <summary>A place where samples are taken, upstream and downstream or downwind, with its line of the monitoring plan.</summary>
-/// <param name="Standard">Null where nobody has said.</param>
-/// <param name="Lake">It lies on a lake or reservoir.</param>
+/// <param name="Standard">Null if no standard has been chosen.</param>
+/// <param name="Lake">Whether the point is on a lake or reservoir.</param>
 /// <param name="EveryHours">Hours from one sample to the next; null without a plan.</param>
 /// <param name="Who">Who takes the samples.</param>
-/// <param name="Since">From when that frequency and these factors hold.</param>
+/// <param name="Since">The time from which the current frequency and factors apply.</param>
 /// <param name="MissedBefore">Samples that were missed under earlier lines of the plan.</param>
 /// <param name="Stopped">No more samples are wanted.</param>
 internal sealed record WatchPoint(
@@ -55,11 +55,12 @@ internal sealed record WatchPoint(
 
 /// <summary>One value of one round.</summary>
 /// <param name="Round">From 1.</param>
-/// <param name="Over">Beyond its limit; where none is known, the laboratory said so.</param>
-/// <param name="Said">Whether the laboratory called it an excess; null in a row of an earlier build, where <paramref name="Over"/> says that.</param>
-/// <param name="Limit">What it was held against; null where nothing is known.</param>
+/// <param name="Over">Whether the value exceeds its limit; if no limit is known, whether the laboratory said so.</param>
+/// <param name="Said">Whether the laboratory reported an exceedance; null in a row written by an earlier build, where <paramref name="Over"/> holds
+/// this.</param>
+/// <param name="Limit">The limit that the value was compared with; null if none is known.</param>
 /// <param name="Number">The value in the unit of the limit, or in its own without one; null for "less than" and "more than".</param>
-/// <param name="Open">Why it could not be judged; null where it was, and in a row of an earlier build.</param>
+/// <param name="Open">Why the value could not be judged; null if it was judged, and in a row written by an earlier build.</param>
 internal sealed record WatchValue(
     int Round,
     string Point,
@@ -76,11 +77,11 @@ internal sealed record WatchValue(
 );
 
 /// <summary>The limit of a factor.</summary>
-/// <param name="Basis">Standard, table and class, or whatever else it rests on.</param>
+/// <param name="Basis">The standard, table and class, or any other basis of the limit.</param>
 internal sealed record WatchLimit(string Factor, decimal? Lower, decimal? Upper, string Unit, string Basis);
 
-/// <summary>Something that was brought in and used.</summary>
-/// <param name="From">Whose it is.</param>
+/// <summary>A supply that was brought in and used.</summary>
+/// <param name="From">Where the supply came from.</param>
 internal sealed record UsedSupply(string Name, decimal Amount, string Unit, string From, DateTimeOffset At);
 
 internal enum DrillWay

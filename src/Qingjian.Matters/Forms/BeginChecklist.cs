@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Forms;
 /// <summary>起草: a draft begins empty, or as a copy of any checklist that the caller may read.</summary>
 internal static class BeginChecklist
 {
-    /// <param name="CopyOf">Id of an own checklist or code of a shipped one; null for an empty draft.</param>
+    /// <param name="CopyOf">The id of a bureau's own checklist or the code of a shipped checklist; null for an empty draft.</param>
     /// <param name="Revises">The copy is the next edition of that checklist, and replaces it when it is put in force.</param>
     internal sealed record Request(string? CopyOf = null, bool Revises = false);
 

@@ -2,12 +2,12 @@ using Qingjian.Judgement.Forms;
 
 namespace Qingjian.Matters.Forms;
 
-/// <summary>What the import and the editor share: how a form becomes a draft, and what a draft still lacks.</summary>
+/// <summary>Logic shared by the import and the editor: turns a form into a draft, and lists what a draft still lacks.</summary>
 internal sealed class ChecklistDrafts(MattersDb db, Rulebook book, IDivisions divisions)
 {
     public KnownCodes Codes => new(book, divisions, db.Today);
 
-    /// <summary>A draft of the caller. A form without an id gets a new code.</summary>
+    /// <summary>Creates a draft authored by the caller. A form without an id gets a new code.</summary>
     public OwnChecklist New(FormDefinition form, string fileId, IReadOnlyList<string> remarks)
     {
         var checklist = new OwnChecklist
@@ -45,7 +45,7 @@ internal sealed class ChecklistDrafts(MattersDb db, Rulebook book, IDivisions di
         return flaws;
     }
 
-    // A record names its checklist by code and edition: the two must not stand for different questions.
+    // A record identifies its checklist by code and edition, so the same code and edition must never stand for different questions.
     public async Task<bool> EditionTaken(OwnChecklist checklist, CancellationToken ct)
     {
         var (id, version) = (checklist.Id, checklist.Form.Version);

@@ -3,8 +3,8 @@ using Qingjian.Matters.Forms.XlsForms;
 
 namespace Qingjian.Matters.Forms;
 
-/// <summary>Something that keeps a draft from being put in force.</summary>
-/// <param name="ItemId">Its question; null for the checklist as a whole.</param>
+/// <summary>A flaw that prevents a draft from being put in force.</summary>
+/// <param name="ItemId">The question that has the flaw; null for the checklist as a whole.</param>
 /// <param name="Message">What to do, in Chinese.</param>
 internal sealed record ChecklistFlaw(string? ItemId, string Message);
 
@@ -19,7 +19,7 @@ internal static class ChecklistFlaws
     private const int LongestVersion = 30;
     private const int LongestText = 1000;
 
-    // A name stands in addresses, where dots alone mean a folder.
+    // A name is used in URLs, where a segment of dots alone means a folder.
     public static bool IsName(string name) => name.Length <= LongestName && name.Trim('.').Length > 0 && name.All(IsOfName);
 
     public static bool IsOfName(char sign) => char.IsLetterOrDigit(sign) || sign is '_' or '-' or '.';

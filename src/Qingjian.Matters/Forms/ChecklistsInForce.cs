@@ -2,15 +2,15 @@ using Qingjian.Judgement.Forms;
 
 namespace Qingjian.Matters.Forms;
 
-/// <summary>Which checklist holds where: a bureau's own before the shipped one.</summary>
+/// <summary>Decides which checklist applies where: a bureau's own checklist takes precedence over the shipped one.</summary>
 internal sealed class ChecklistsInForce(MattersDb db, Rulebook book)
 {
-    /// <summary>The checklist of an industry in a division on a Beijing day, with its digest; null where there is none. Among own ones the nearest bureau
-    /// wins, then the narrower industry, then the later first day.</summary>
+    /// <summary>Finds the checklist of an industry in a division on a Beijing day, with its digest; null if there is none. Among bureaus' own checklists the
+    /// nearest bureau wins, then the narrower industry, then the later first day.</summary>
     public async Task<(FormDefinition Form, string Sha256)?> For(string industry, string division, DateOnly day, CancellationToken ct)
     {
         var around = Enumerable.Range(0, division.Length + 1).Select(length => division[..length].PadRight(6, '0')).Distinct().ToList();
-        // The place of the visit decides, whoever makes it: also an officer of another area.
+        // The place of the visit decides which checklist applies, even when the officer is from another area.
         var held = await db.Set<OwnChecklist>()
             .AsNoTracking()
             .IgnoreQueryFilters()

@@ -2,7 +2,7 @@ using Qingjian.Judgement.Forms;
 
 namespace Qingjian.Matters.Forms;
 
-/// <summary>修改: its author saves the draft, finished or not.</summary>
+/// <summary>修改: the author saves the draft, finished or not.</summary>
 internal sealed class EditChecklist(ChecklistDrafts drafts) : EntityAction<OwnChecklist, EditChecklist.Request>
 {
     private const int MaxCharacters = 500_000;

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Forms;
 
-/// <summary>启用: another person than the importer says from which day officers answer it.</summary>
+/// <summary>启用: someone other than the importer sets the day from which officers use the checklist.</summary>
 internal sealed class EnactChecklist(MattersDb db, IDivisions divisions) : EntityAction<OwnChecklist, EnactChecklist.Request>
 {
     internal sealed record Request(

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Forms;
 
-/// <summary>What officers ask: checklists and question banks.</summary>
+/// <summary>The questions that officers ask: checklists and question banks.</summary>
 internal static class FormsModule
 {
     public static IServiceCollection AddForms(this IServiceCollection services) =>

@@ -2,11 +2,11 @@ using Qingjian.Matters.Forms.XlsForms;
 
 namespace Qingjian.Matters.Forms;
 
-/// <summary>导入: an uploaded XLSForm becomes a draft. One that lacks nothing waits to be put in force; any other goes to its author to be completed.</summary>
+/// <summary>导入: an uploaded XLSForm becomes a draft. A draft without flaws waits to be put in force; any other goes to its author to be completed.</summary>
 internal static class ImportChecklist
 {
     /// <param name="FileId">The workbook, as <c>POST /api/files</c> stored it.</param>
-    /// <param name="Edit">It goes to its author even if it lacks nothing.</param>
+    /// <param name="Edit">Sends the draft to its author for editing even if it has no flaws.</param>
     internal sealed record Request(string FileId, bool? Edit = null);
 
     internal sealed record Imported(string Id);

@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Forms;
 /// <summary>The causes, factors and industries that a checklist may name on a day.</summary>
 internal sealed class KnownCodes(Rulebook book, IDivisions divisions, DateOnly day)
 {
-    /// <summary>Name of a cause, in the words in force where it has any; null for an unknown code.</summary>
+    /// <summary>The name of a cause, in the wording currently in force if there is one; null for an unknown code.</summary>
     public string? Cause(string code) => book.Causes(day).All.Where(cause => cause.Code == code).OrderBy(cause => cause.HoldsOn(day)).LastOrDefault()?.Name;
 
     public Factor? Factor(string code) => book.FactorOn(code, day);

@@ -2,7 +2,8 @@ using Qingjian.Judgement.Forms;
 
 namespace Qingjian.Matters.Forms;
 
-/// <summary>Of the ways to write one form, the one that is stored: so a form is the same whether it was typed on the page or read from its workbook.</summary>
+/// <summary>Converts a form to the canonical representation that is stored, so that a form is identical whether it was typed on the page or read from its
+/// workbook.</summary>
 internal static class NormalForm
 {
     public static FormDefinition Of(FormDefinition form)
@@ -46,13 +47,13 @@ internal static class NormalForm
 
     private static FormFact Trimmed(FormFact fact) => new(UserInput.Line(fact.Label), UserInput.Line(fact.Sentence).Replace('｛', '{').Replace('｝', '}'));
 
-    // A list without tests always holds.
+    // A list without tests is always true.
     private static FormCondition? Trimmed(FormCondition? condition) =>
         condition is null || condition.AnyOf.Any(tests => tests.Count == 0)
             ? null
             : condition.With(test => test with { Value = test.Comparison == FormComparison.Answered ? "" : UserInput.Line(test.Value) });
 
-    // Bounds that every list of the constraint has are the range. A number that is compared must be one, even without a unit.
+    // Bounds that occur in every list of the constraint become the range. An answer that a condition compares must be numeric, even if it has no unit.
     private static FormQuestion Ranged(FormQuestion question, bool compared)
     {
         if (question.AnswerType != AnswerType.Number)
@@ -76,7 +77,7 @@ internal static class NormalForm
         }
     }
 
-    // Some answers of one single choice are written as the shipped checklists have them.
+    // A condition that only lists answers of one single-choice question is stored as ShownWhen, as in the shipped checklists.
     private static FormQuestion Asking(FormQuestion question, FormDefinition form)
     {
         var when = Trimmed(question.Condition());

@@ -32,7 +32,7 @@ internal sealed class OwnChecklist : IStateful<ChecklistState>, IShared
     public required string Id { get; init; }
     public required string Division { get; init; }
 
-    /// <summary>The areas below, from the moment it is put in force: their officers answer it, so they may read it.</summary>
+    /// <summary>The subordinate areas, set when the checklist is put in force: their officers use it, so they may read it.</summary>
     public string Guests { get; set; } = "";
 
     /// <summary>Name of the division.</summary>
@@ -48,16 +48,16 @@ internal sealed class OwnChecklist : IStateful<ChecklistState>, IShared
     public int Questions { get; set; }
     public required FormDefinition Form { get; set; }
 
-    /// <summary>Of the form as JSON; a record names its checklist by it.</summary>
+    /// <summary>The digest of the form as JSON; a record identifies its checklist by this digest.</summary>
     public string Sha256 { get; set; } = "";
 
-    /// <summary>What was read otherwise than the sheet says, for whoever puts it in force.</summary>
+    /// <summary>Notes on where the import departed from the sheet, for the person who puts the checklist in force.</summary>
     public IReadOnlyList<string> Remarks { get; init; } = [];
 
-    /// <summary>The workbook as it was uploaded; empty for one that was begun on the page.</summary>
+    /// <summary>The uploaded workbook; empty for a checklist that was started on the page.</summary>
     public required string FileId { get; init; }
 
-    /// <summary>Its author, who alone changes it and may not put it in force.</summary>
+    /// <summary>The author, who alone may change the checklist and may not put it in force.</summary>
     public required string ImportedBy { get; init; }
     public required string ImportedByName { get; init; }
     public DateTimeOffset ImportedAt { get; init; }
@@ -65,7 +65,7 @@ internal sealed class OwnChecklist : IStateful<ChecklistState>, IShared
     /// <summary>First Beijing day of use; null for a draft.</summary>
     public DateOnly? FirstDay { get; set; }
 
-    /// <summary>Last day of use; null while none is set. Before <see cref="FirstDay"/> where it never held a whole day.</summary>
+    /// <summary>Last day of use; null while none is set. Earlier than <see cref="FirstDay"/> if the checklist was never in force for a whole day.</summary>
     public DateOnly? LastDay { get; set; }
     public ChecklistState State { get; set; }
     public long Version { get; set; }

@@ -1,9 +1,9 @@
 namespace Qingjian.Matters.Forms;
 
-/// <summary>替换: an edition ends on the eve of the next.</summary>
+/// <summary>替换: an edition ends on the day before the next edition starts.</summary>
 internal sealed class ReplaceChecklist : EntityAction<OwnChecklist, OwnChecklist>
 {
-    /// <summary>Ends the edition that was in force before one that comes into force with this act.</summary>
+    /// <summary>Ends the edition that is currently in force, as the next edition is put in force.</summary>
     public static async Task<Refusal?> Before(OwnChecklist next, MattersDb db, UnitOfWork work)
     {
         foreach (var old in await db.EditionsOf(next.Division, next.Code).Where(each => each.State == ChecklistState.InForce).ToListAsync(work.Cancellation))

@@ -25,25 +25,25 @@ internal static class ShowChecklists
 
     /// <param name="Id">Its code, e.g. CK-CEM.</param>
     /// <param name="Title">As printed.</param>
-    /// <param name="Edition">In the issuer's own count.</param>
+    /// <param name="Edition">In the issuer's own numbering.</param>
     /// <param name="Industries">Codes and names; empty for a form of all industries.</param>
-    /// <param name="Questions">How many it has.</param>
+    /// <param name="Questions">The number of questions.</param>
     /// <param name="FirstDay">In force since.</param>
     /// <param name="Document">Where it comes from.</param>
     internal sealed record Shipped(string Id, string Title, string Edition, string Industries, int Questions, DateOnly FirstDay, string Document);
 
     /// <param name="Form">The whole form.</param>
-    /// <param name="Names">Names of the causes and factors that it gives by code.</param>
+    /// <param name="Names">Names of the causes and factors that the form refers to by code.</param>
     internal sealed record Content(FormDefinition Form, IReadOnlyDictionary<string, string> Names)
     {
-        /// <summary>Of a draft that is being written: what has to be mended before it can be put in force.</summary>
+        /// <summary>For a draft that is being edited: the flaws to fix before it can be put in force.</summary>
         public IReadOnlyList<ChecklistFlaw>? Flaws { get; init; }
     }
 
     /// <summary>A cause that a finding may point to, with the article that it breaks.</summary>
     internal sealed record OfferedCause(string Code, string Name, string Article)
     {
-        /// <summary>What officers call it.</summary>
+        /// <summary>The names that officers use for the cause.</summary>
         public IReadOnlyList<string> Words { get; init; } = [];
     }
 

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Forms;
 
-/// <summary>报请启用: a draft that lacks nothing goes to the leaders.</summary>
+/// <summary>报请启用: submits a draft without flaws to the leaders.</summary>
 internal sealed class SubmitChecklist(ChecklistDrafts drafts, MattersDb db) : EntityAction<OwnChecklist, EmptyRequest>
 {
     public override Task<Refusal?> Guard(OwnChecklist entity, UnitOfWork work) => Task.FromResult(entity.NotOf(work.Caller));

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Forms;
 
-/// <summary>Moves editions whose first day has come. Which one is asked follows from the days alone and does not wait for this.</summary>
+/// <summary>Starts the editions whose first day has come. The edition that officers use depends on the dates alone, so it does not wait for this job.</summary>
 [Job("检查清单到期启用")]
 internal sealed class WatchChecklists(MattersDb db, Workflow<OwnChecklist> workflow) : IRecurringJob
 {

@@ -2,10 +2,10 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Matters.Handbook;
 
-/// <summary>The whole catalogue of causes, held against the texts at hand.</summary>
-/// <param name="Agreeing">Citations and fines that the texts bear out.</param>
-/// <param name="Unchecked">Those whose articles are not loaded.</param>
-/// <param name="Missing">The laws of these, the most needed first.</param>
+/// <summary>The result of comparing the whole catalogue of causes with the loaded statute texts.</summary>
+/// <param name="Agreeing">The number of citations and fines that the texts confirm.</param>
+/// <param name="Unchecked">The number of citations and fines whose articles are not loaded.</param>
+/// <param name="Missing">The laws whose cited articles are not loaded, the most needed first.</param>
 /// <param name="Uncovered">Places in the cited laws that give a fine, and that the catalogue neither cites nor names as another authority's.</param>
 internal sealed partial record CatalogueCheck(
     int Agreeing,
@@ -15,17 +15,17 @@ internal sealed partial record CatalogueCheck(
     IReadOnlyList<string> Uncovered
 )
 {
-    // Not the general rules on fines, which speak of 罚款处罚 or 罚款数额.
+    // Excludes the general rules on fines, which speak of 罚款处罚 or 罚款数额.
     [GeneratedRegex("(?<!行政)罚款(?!处罚|数额)")]
     private static partial Regex Fine { get; }
 
     internal sealed record Difference(string Code, string Name, string Cited, string Says);
 
-    /// <param name="Causes">How many causes cite an article of it that is not loaded.</param>
-    /// <param name="Repealed">Only causes of earlier acts do.</param>
+    /// <param name="Causes">How many causes cite an article of this law that is not loaded.</param>
+    /// <param name="Repealed">All of those causes have expired and apply only to earlier acts.</param>
     internal sealed record Law(string Name, string Title, int Causes, bool Repealed);
 
-    /// <param name="only">Only what cites the law of this name.</param>
+    /// <param name="only">Limits the check to citations of the law with this name.</param>
     public static CatalogueCheck Of(Statutes statutes, CauseCatalogue catalogue, DateOnly today, string? only = null)
     {
         var (check, agreeing, open) = (new CauseCheck(statutes, today), 0, 0);
@@ -75,7 +75,8 @@ internal sealed partial record CatalogueCheck(
         List<Citation> Places(string cited) => [.. (Citation.Read(cited) ?? []).Select(place => place with { Law = statutes.NameOf(place.Law) })];
     }
 
-    // In an article that speaks of a fine, each paragraph that does so or lists acts must be cited; where some of its items are, all of them.
+    // In an article that mentions a fine, each paragraph that mentions one or lists acts must be cited. If some items of a paragraph are cited, all of them
+    // must be.
     private static IEnumerable<string> NotCovered(string law, StatuteArticle article, List<Citation> cited)
     {
         if (article.Inserted() > 0 || !article.Paragraphs.Any(Fine.IsMatch))
@@ -94,7 +95,7 @@ internal sealed partial record CatalogueCheck(
     }
 }
 
-/// <summary>The check of the catalogue in force, made anew when the texts, the catalogue or the day have changed.</summary>
+/// <summary>Caches the check of the catalogue in force, and recomputes it when the texts, the catalogue or the day change.</summary>
 internal sealed class LastCatalogueCheck(Statutes statutes)
 {
     private volatile Made? last;

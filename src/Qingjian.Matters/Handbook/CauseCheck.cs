@@ -2,13 +2,13 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Matters.Handbook;
 
-/// <summary>How something that a cause says stands against the text.</summary>
+/// <summary>How a citation or fine of a cause compares with the statute text.</summary>
 internal enum TextAgreement
 {
     [Label("与原文一致", Tone.Good)]
     Agrees,
 
-    /// <summary>Nobody can tell.</summary>
+    /// <summary>The text is not loaded, so no comparison is possible.</summary>
     [Label("原文未导入，未核对", Tone.Near)]
     NotLoaded,
 
@@ -16,16 +16,16 @@ internal enum TextAgreement
     Differs,
 }
 
-/// <summary>One citation or one fine of a cause, held against the text.</summary>
-/// <param name="Basis">Place of the basis in the cause, from nought.</param>
-/// <param name="Tier">Place of the tier in the basis; null for what the basis itself says.</param>
+/// <summary>One citation or one fine of a cause, compared with the statute text.</summary>
+/// <param name="Basis">The zero-based index of the basis in the cause.</param>
+/// <param name="Tier">The index of the tier in the basis; null for a citation of the basis itself.</param>
 /// <param name="Field">duty, penalty, detention, further, fine or persons.</param>
 /// <param name="Cited">The citation as the cause writes it.</param>
 /// <param name="Says">The finding as a Chinese sentence.</param>
 internal sealed record CheckedCitation(int Basis, int? Tier, string Field, string Cited, TextAgreement Result, string Says);
 
-/// <summary>Each cited article, paragraph and item exists, and each amount stands in the cited paragraphs. Conditions and kinds of penalty are for a
-/// lawyer to compare.</summary>
+/// <summary>Checks that each cited article, paragraph and item exists, and that each amount appears in the cited paragraphs. A lawyer must compare conditions
+/// and kinds of penalty.</summary>
 internal sealed class CauseCheck(Statutes statutes, DateOnly today)
 {
     public List<CheckedCitation> Of(CauseEntry entry)
@@ -43,7 +43,7 @@ internal sealed class CauseCheck(Statutes statutes, DateOnly today)
         return found;
     }
 
-    /// <summary>Every citation of a basis, with the fine that it is to bear out.</summary>
+    /// <summary>Lists every citation of a basis, with the fine that the cited text should confirm.</summary>
     public static IEnumerable<(int? Tier, string Field, string Cited, StatutoryFine? Fine)> Claims(CauseBasis basis)
     {
         List<(int? Tier, string Field, string? Cited, StatutoryFine? Fine)> all = [(null, "duty", basis.Duty, null), (null, "penalty", basis.Penalty, null)];
@@ -62,7 +62,7 @@ internal sealed class CauseCheck(Statutes statutes, DateOnly today)
         return all.Where(each => !string.IsNullOrEmpty(each.Cited)).Select(each => (each.Tier, each.Field, each.Cited!, each.Fine));
     }
 
-    /// <summary>Holds one citation, and the fine that is said to stand there, against the wording of a day.</summary>
+    /// <summary>Compares one citation, and the fine attributed to it, with the wording in force on a day.</summary>
     public (TextAgreement Result, string Says) Hold(string cited, StatutoryFine? fine, DateOnly day)
     {
         if (Citation.Read(cited) is not { } places)

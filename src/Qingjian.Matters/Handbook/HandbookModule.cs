@@ -8,13 +8,13 @@ using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Matters.Handbook;
 
-/// <summary>What an officer looks up without network: laws, limits, the working calendar and the tables of the calculators, in one answer.</summary>
+/// <summary>The reference material that an officer looks up offline, in one response: laws, limits, the working calendar and the calculator tables.</summary>
 internal static class HandbookModule
 {
-    // Every phone asks whenever it comes online, and the laws are some megabytes.
+    // The digests are cached because every phone asks whenever it comes online, and the laws take up several megabytes.
     private static readonly ConditionalWeakTable<IReadOnlyList<Statute>, byte[]> LawDigests = [];
 
-    /// <param name="Digest">Of the content; whoever has it sends it as <c>have</c>.</param>
+    /// <param name="Digest">The digest of the content; a client that already has the content sends it as <c>have</c>.</param>
     /// <param name="Content">Null when the caller has it already.</param>
     internal sealed record Edition(string Digest, Content? Content);
 
@@ -32,13 +32,13 @@ internal static class HandbookModule
         StackSampling StackSampling
     )
     {
-        /// <summary>The causes that hold today.</summary>
+        /// <summary>The causes in force today.</summary>
         public IReadOnlyList<Violation> Violations { get; init; } = [];
 
-        /// <summary>Where no penalty need be given, in the caller's area: 首违不罚 and its like.</summary>
+        /// <summary>The violations for which no penalty need be imposed in the caller's area: 首违不罚 and similar rules.</summary>
         public IReadOnlyList<LeniencyItem> Pardons { get; init; } = [];
 
-        /// <summary>What officers type for what the texts call otherwise.</summary>
+        /// <summary>Maps the terms that officers type to the terms that the texts use.</summary>
         public IReadOnlyList<SearchStatutes.Synonym> Synonyms { get; init; } = SearchStatutes.Synonyms;
     }
 
@@ -51,7 +51,7 @@ internal static class HandbookModule
         /// <summary>The articles of the duty.</summary>
         public string? Duty { get; init; }
 
-        /// <summary>What officers call it.</summary>
+        /// <summary>The names that officers use for the cause.</summary>
         public IReadOnlyList<string> Words { get; init; } = [];
     }
 
@@ -59,7 +59,7 @@ internal static class HandbookModule
     /// <param name="Special">Days that the notice names; all others follow the week.</param>
     internal sealed record Year(int Number, bool Provisional, string Document, IReadOnlyList<SpecialDay> Special);
 
-    /// <param name="Id">Of the text; after 更正, of the new draft.</param>
+    /// <param name="Id">The id of the text; after 更正, the id of the new draft.</param>
     internal sealed record Acted(string Id);
 
     internal sealed record SpecialDay(DateOnly Date, bool Workday, string Name);
@@ -112,7 +112,7 @@ internal static class HandbookModule
             .MapWorkflow(StatuteTextStateMachine.Table, (text, work) => Task.FromResult(new Acted((work.Created.OfType<StatuteText>().FirstOrDefault() ?? text).Id)));
     }
 
-    // What an act confirmed or withdrew holds before it is answered.
+    // What an action confirmed or withdrew takes effect before the response is sent.
     private static async ValueTask<object?> TakeChanges(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
     {
         var answer = await next(call);

@@ -28,7 +28,7 @@ internal sealed partial record StatuteParagraph(string Lead, IReadOnlyList<strin
     }
 }
 
-/// <summary>What a citation points to.</summary>
+/// <summary>The part of a law that a citation refers to.</summary>
 /// <param name="Place">The citation.</param>
 /// <param name="Text">The version of the law.</param>
 /// <param name="Article">The whole article.</param>
@@ -38,7 +38,7 @@ internal sealed record Passage(Citation Place, Statute Text, StatuteArticle Arti
     /// <summary>The lines as one quotation, with …… where items are passed over.</summary>
     public string Words { get; init; } = string.Concat(Lines);
 
-    /// <summary>Null where the article has no such paragraph or item.</summary>
+    /// <summary>Finds the cited passage; null if the article has no such paragraph or item.</summary>
     public static Passage? Of(Citation place, Statute text, StatuteArticle article)
     {
         if (place is { Paragraph: null, Item: null })
@@ -55,7 +55,7 @@ internal sealed record Passage(Citation Place, Statute Text, StatuteArticle Arti
         };
     }
 
-    /// <summary>An item that is cited without its paragraph lies in the only paragraph that has items.</summary>
+    /// <summary>An item that is cited without its paragraph belongs to the only paragraph that has items.</summary>
     public static StatuteParagraph? ParagraphOf(Citation place, IReadOnlyList<StatuteParagraph> paragraphs) =>
         place.Paragraph is { } number ? paragraphs.ElementAtOrDefault(number - 1)
         : paragraphs.Where(each => each.Items.Count > 0).ToList() is [var only] ? only

@@ -11,14 +11,14 @@ internal static class ReadCited
     internal sealed record Answer(IReadOnlyList<Article> Articles);
 
     /// <param name="Law">Its short name.</param>
-    /// <param name="InForceFrom">First day of the version; null where none is at hand.</param>
+    /// <param name="InForceFrom">First day of the version; null if no version is loaded.</param>
     /// <param name="Lines">The whole article; empty where it is not loaded.</param>
     /// <param name="Note">Why there are no words, or which cited part the article lacks.</param>
     internal sealed record Article(string Law, string Title, int Number, string Label, DateOnly? InForceFrom, IReadOnlyList<Line> Lines, string? Note);
 
     /// <param name="Paragraph">款, from 1.</param>
     /// <param name="Item">项; null for the lead of the paragraph.</param>
-    /// <param name="Cited">The citation means this line.</param>
+    /// <param name="Cited">Whether the citation refers to this line.</param>
     internal sealed record Line(int Paragraph, int? Item, string Text, bool Cited);
 
     /// <param name="cite">As 生态环境法典第1175条第1款第8项、第2款.</param>

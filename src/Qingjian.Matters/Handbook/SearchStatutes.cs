@@ -9,7 +9,7 @@ internal static partial class SearchStatutes
     private const int Longest = 200;
     private const string Numeral = "[0-9零〇一二两三四五六七八九十百千]{1,8}";
 
-    /// <summary>What officers type for what the texts call otherwise.</summary>
+    /// <summary>Maps the terms that officers type to the terms that the texts use.</summary>
     public static IReadOnlyList<Synonym> Synonyms { get; } =
     [
         new("危险废物", ["危废"]),
@@ -28,18 +28,18 @@ internal static partial class SearchStatutes
     internal sealed record Synonym(string Written, IReadOnlyList<string> Typed);
 
     /// <param name="Hits">The best fifty, the best first.</param>
-    /// <param name="Absent">Articles that were asked for, or that a fitting cause cites, and that are not loaded.</param>
+    /// <param name="Absent">Articles that were asked for, or that a matching cause cites, and that are not loaded.</param>
     /// <param name="Words">What to mark in the hits.</param>
     /// <param name="Partly">No article has all the words.</param>
     internal sealed record Found(IReadOnlyList<Hit> Hits, int Total, IReadOnlyList<string> Absent, IReadOnlyList<string> Words, bool Partly);
 
     /// <param name="Law">Short name, as a citation writes it.</param>
-    /// <param name="Holds">The version holds on the day asked for.</param>
+    /// <param name="Holds">Whether the version is in force on the requested day.</param>
     /// <param name="Causes">Names of the causes through which it was found.</param>
     internal sealed record Hit(string Law, DateOnly InForceFrom, DateOnly? InForceUntil, bool Holds, StatuteArticle Article, IReadOnlyList<string> Causes);
 
-    /// <param name="Fits">It has all the words, or a cause that goes by them cites it.</param>
-    /// <param name="Words">How much of the query it has, from 0 to 1; rare words count for more.</param>
+    /// <param name="Fits">Whether the article has all the words, or is cited by a cause known by those words.</param>
+    /// <param name="Words">How much of the query the article contains, from 0 to 1; rare words count for more.</param>
     internal sealed record Weighed(Hit Hit, bool Fits, double Words, double Score);
 
     [GeneratedRegex($"(?:第(?<number>{Numeral})|(?<number>[0-9]{{1,4}}))条(?!例)(?:之{Numeral})?(?:、?第?[(]?{Numeral}[)]?[款项])*")]
@@ -54,7 +54,7 @@ internal static partial class SearchStatutes
 
     /// <param name="q">Words, or a citation such as 法典第1178条.</param>
     /// <param name="law">Only in this law.</param>
-    /// <param name="day">What holds on this day comes first; today unless given.</param>
+    /// <param name="day">Versions in force on this day come first; today unless given.</param>
     public static Ok<Found> Handle(string? q, string? law, DateOnly? day, Statutes statutes, ILawInForce rules, TimeProvider clock)
     {
         var today = BeijingTime.DayOf(clock.GetUtcNow());
@@ -105,7 +105,8 @@ internal static partial class SearchStatutes
         return new([.. hits.Take(Max)], hits.Count, absent, terms, partly && hits.Count > 0);
     }
 
-    /// <summary>BM25 over pairs of neighbouring signs, for Chinese has no blanks. A few thousand articles are read faster than an index is built.</summary>
+    /// <summary>Scores by BM25 over pairs of adjacent characters, because Chinese has no spaces. Scanning a few thousand articles is faster than building an
+    /// index.</summary>
     public static (List<Weighed> Articles, List<string> Absent, List<string> Terms) Weigh(
         string query,
         IReadOnlyList<Statute> texts,
@@ -153,7 +154,7 @@ internal static partial class SearchStatutes
     private static IEnumerable<string> Pairs(string run) =>
         run.Length < 3 || run[0] < '\u3400' ? [run] : Enumerable.Range(0, run.Length - 1).Select(at => run.Substring(at, 2));
 
-    // The articles of the causes that go by these words. The penalty counts for more than the duty.
+    // Finds the articles cited by the causes that are known by these words. The penalty article counts for more than the duty article.
     private static (ILookup<(string, DateOnly, string), (string Cause, double Weight)> Named, List<string> Absent) Named(
         string query,
         DateOnly day,
@@ -177,7 +178,7 @@ internal static partial class SearchStatutes
         return (named.ToLookup(each => each.Key, each => each.Through), [.. absent.Distinct().Take(10)]);
     }
 
-    // How much of the query the phrases of a cause say. It counts for less where they only have all of its signs, two by two.
+    // Scores how much of the query the phrases of a cause cover. The score is lower if the phrases only contain all the query's characters in pairs.
     private static double Share(string query, List<string> phrases)
     {
         var said = phrases

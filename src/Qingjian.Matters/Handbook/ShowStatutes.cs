@@ -3,11 +3,11 @@ using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Matters.Handbook;
 
-/// <summary>法规全文: which laws are at hand, which are missing, and the text of one.</summary>
+/// <summary>法规全文: which laws are loaded, which are missing, and the text of a single law.</summary>
 internal static class ShowStatutes
 {
-    /// <param name="Waiting">Texts that wait for their second person.</param>
-    /// <param name="Refused">Why the caller's post brings in no text, and who does; null where its jurisdiction is wide enough.</param>
+    /// <param name="Waiting">The number of texts waiting for a second person to confirm them.</param>
+    /// <param name="Refused">Why the caller's post may not import texts, and who may; null if its jurisdiction is wide enough.</param>
     /// <param name="LargestFile">Bytes.</param>
     internal sealed record Shelf(IReadOnlyList<Held> Laws, CatalogueCheck Check, int Waiting, string? Refused, int LargestFile);
 
@@ -32,7 +32,7 @@ internal static class ShowStatutes
             )
         );
 
-    /// <param name="day">The version that holds on this day; the latest unless given.</param>
+    /// <param name="day">Selects the version in force on this day; the latest unless given.</param>
     public static Outcome<Statute> One(string? law, DateOnly? day, Statutes statutes) =>
         statutes.Versions(law ?? "").LastOrDefault(each => day is null || each.HoldsOn(day.Value)) is { } text ? text : Refusal.NotFound;
 
@@ -40,7 +40,7 @@ internal static class ShowStatutes
         db.Set<StatuteText>().CountAsync(each => each.State == StatuteTextState.Drafted, ct);
 }
 
-/// <summary>For the opening guide: the laws that the catalogue cites and whose words are missing. No case stops for it.</summary>
+/// <summary>For the opening guide: the laws that the catalogue cites but whose text is missing. Missing text does not block any case.</summary>
 internal sealed class StatutesOpening(MattersDb db, LastCatalogueCheck last, Rulebook book) : IOpeningSource
 {
     public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)

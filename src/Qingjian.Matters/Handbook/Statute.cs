@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Handbook;
 /// <summary>One version of a law, word for word, or the limits of a standard.</summary>
 /// <param name="Id">Its short name, by which it is cited.</param>
 /// <param name="Names">Other names by which it is cited.</param>
-/// <param name="InForceUntil">Last day; null while it holds.</param>
+/// <param name="InForceUntil">Last day; null while the law is in force.</param>
 /// <param name="RepealedBy">The article that ended it.</param>
 /// <param name="Whole">False for an excerpt (节选).</param>
 internal sealed record Statute(
@@ -25,7 +25,7 @@ internal sealed record Statute(
 {
     public bool HoldsOn(DateOnly day) => InForceFrom <= day && !(InForceUntil < day);
 
-    /// <summary>The article with this number, not one that was put in after it (之一).</summary>
+    /// <summary>Finds the article with this number, ignoring articles inserted after it (之一).</summary>
     public StatuteArticle? Article(int number) => Articles.FirstOrDefault(each => each.Number == number && each.Inserted() == 0);
 
     /// <summary>The limits of a standard, one entry for each of its categories.</summary>
@@ -62,10 +62,10 @@ internal sealed record Statute(
 /// <param name="Paragraphs">款 and 项, or lines of a table.</param>
 internal sealed record StatuteArticle(int? Number, string Label, string Heading, IReadOnlyList<string> Paragraphs)
 {
-    /// <summary>2 for 第十七条之二; nought for an ordinary article.</summary>
+    /// <summary>2 for 第十七条之二; zero for an ordinary article.</summary>
     public int Inserted() => Label.Split('之') is [_, var count] ? (int)(ChineseNumber.Read(count) ?? 0) : 0;
 
-    /// <summary>The articles of both in their order, the newer in place of the older. An article that was pasted alone keeps its chapter.</summary>
+    /// <summary>Merges two lists of articles in order; a newer article replaces the older one. An article that was pasted alone keeps its chapter.</summary>
     public static List<StatuteArticle> Merged(IEnumerable<StatuteArticle> older, IEnumerable<StatuteArticle> newer) =>
         [
             .. older

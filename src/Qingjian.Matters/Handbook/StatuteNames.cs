@@ -5,7 +5,7 @@ internal static class StatuteNames
 {
     private const string State = "中华人民共和国";
 
-    // Where the name is more than the title without the name of the state.
+    // Laws whose short name is not simply the title without the name of the state.
     private static readonly (string Name, string Title)[] Shortened =
     [
         ("按日连续处罚办法", "环境保护主管部门实施按日连续处罚办法"),
@@ -40,7 +40,7 @@ internal static class StatuteNames
         return ByTitle.GetValueOrDefault(bare) ?? Spoken.GetValueOrDefault(bare) ?? bare;
     }
 
-    /// <summary>The title of a law whose text is not at hand. The title of every 法 begins with the name of the state.</summary>
+    /// <summary>The title of a law whose text is not loaded. The title of every 法 begins with the name of the state.</summary>
     public static string TitleOf(string written)
     {
         var name = Of(written);
@@ -51,7 +51,7 @@ internal static class StatuteNames
     /// <summary>A title without the brackets around it.</summary>
     public static string Unbracketed(string title) => UserInput.Text(title) is ['《', .. var within, '》'] ? within : UserInput.Text(title);
 
-    /// <summary>Full-width digits, letters and signs as the ordinary ones.</summary>
+    /// <summary>Converts full-width digits, letters and symbols to the ordinary ones.</summary>
     public static string Narrow(string text) => string.Concat(text.Select(CodeText.Narrow));
 
     private static string Bare(string written)

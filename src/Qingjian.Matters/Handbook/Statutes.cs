@@ -17,7 +17,7 @@ internal sealed class Statutes
     /// <summary>Every version of every law, those without a last day first. The list is replaced as a whole and never changed.</summary>
     public IReadOnlyList<Statute> All => versions.Value;
 
-    /// <summary>From now on these loaded texts hold, the later over the earlier. They are read when somebody first asks.</summary>
+    /// <summary>Replaces the loaded texts; a later text overrides an earlier one. The texts are read on first use.</summary>
     public void Take(IEnumerable<Statute> loaded) => versions = new(() => Together(shipped.Concat(loaded)));
 
     /// <summary>The name by which the catalogue cites the law that has this title or goes by this name.</summary>
@@ -39,26 +39,26 @@ internal sealed class Statutes
         return All.Where(text => text.Id == name).OrderBy(text => text.InForceFrom);
     }
 
-    /// <summary>The version that holds on a day; null where none that is at hand does.</summary>
+    /// <summary>Finds the version in force on a day; null if no loaded version is.</summary>
     public Statute? On(string law, DateOnly day) => Versions(law).LastOrDefault(text => text.HoldsOn(day));
 
-    /// <summary>The words of a place on a day; null where they are not loaded or the article has no such part. A basis may be applied to an act
-    /// outside its own days (从旧兼从轻), so take the day from <see cref="DayFor"/>.</summary>
+    /// <summary>Reads the cited passage as worded on a day; null if it is not loaded or the article has no such part. A basis may be applied to an act outside
+    /// its own days (从旧兼从轻), so take the day from <see cref="DayFor"/>.</summary>
     public Passage? Read(Citation place, DateOnly day) =>
         On(place.Law, day) is { } text && text.Article(place.Article) is { } article ? Passage.Of(place, text, article) : null;
 
-    /// <summary>The day whose wording a basis means: that of the act, or the nearest on which the basis holds.</summary>
+    /// <summary>The day whose wording a basis refers to: the day of the act, or the nearest day on which the basis is in force.</summary>
     public static DateOnly DayFor(DateOnly actDay, DateOnly? first, DateOnly? last) =>
         first is { } begin && actDay < begin ? begin
         : last is { } end && actDay > end ? end
         : actDay;
 
-    /// <summary>Holds each citation and each amount of a cause against the texts.</summary>
+    /// <summary>Compares each citation and each amount of a cause with the texts.</summary>
     /// <param name="entry">The cause.</param>
-    /// <param name="today">A basis that has not ended is held against the wording of this day.</param>
+    /// <param name="today">A basis that has not ended is compared with the wording of this day.</param>
     public IReadOnlyList<CheckedCitation> Check(CauseEntry entry, DateOnly today) => new CauseCheck(this, today).Of(entry);
 
-    // Texts of one law with the same first day are one version: a whole text takes the place of what was there, and single articles are put into it.
+    // Texts of one law with the same first day form one version: a whole text replaces the earlier content, and single articles are merged into it.
     private static List<Statute> Together(IEnumerable<Statute> texts) =>
         [
             .. texts

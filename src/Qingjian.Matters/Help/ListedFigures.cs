@@ -3,10 +3,10 @@ using Qingjian.Matters.Inquiry.OffSite;
 
 namespace Qingjian.Matters.Help;
 
-/// <summary>What the positive list (监督执法正面清单) has meant this year for the enterprises that stand on it today.</summary>
+/// <summary>This year's figures for the enterprises that are on the positive list (监督执法正面清单) today.</summary>
 internal static class ListedFigures
 {
-    /// <param name="Firms">On the list.</param>
+    /// <param name="Firms">The number of enterprises on the list.</param>
     /// <param name="OffSite">Checks without a visit that were begun.</param>
     /// <param name="Services">Questions answered and visits of help held.</param>
     internal sealed record View(int Firms, int OffSite, int Services);

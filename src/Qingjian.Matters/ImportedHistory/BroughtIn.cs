@@ -20,17 +20,17 @@ internal enum PastKind
     Problem,
 }
 
-/// <summary>历史导入: the row of a table from which a case, task, complaint or problem was made. The thing itself lies among its like, where every reader
-/// finds it; this row knows it again in the next table, and lets it be corrected or taken back.</summary>
+/// <summary>历史导入: the imported table row from which a case, task, complaint or problem was created. The entity itself is stored with the others of its type,
+/// where every reader finds it. This row is used to recognise the entity in a later import, and to correct or withdraw it.</summary>
 [SearchIndex(nameof(Number), nameof(PaperNumbers), nameof(Name))]
 internal sealed class BroughtIn : ISearched, IVersioned
 {
-    /// <summary>That of the thing.</summary>
+    /// <summary>The id of the imported entity.</summary>
     [UnderSeal]
     public required string Id { get; init; }
     public PastKind Kind { get; init; }
 
-    /// <summary>Tells it from the others of its kind.</summary>
+    /// <summary>The key that distinguishes the row from the others of its kind.</summary>
     public string RowKey { get; set; } = "";
     public string Division { get; set; } = "";
     public string? EnterpriseId { get; set; }
@@ -42,10 +42,10 @@ internal sealed class BroughtIn : ISearched, IVersioned
     /// <summary>Beijing day of the decision, the filing, the visit, the receipt or the discovery.</summary>
     public DateOnly Day { get; set; }
 
-    /// <summary>The name as it is compared.</summary>
+    /// <summary>The name, normalised for comparison.</summary>
     public string PartyKey { get; set; } = "";
 
-    /// <summary>Credit code of an organisation, or the 组织机构代码 of nine symbols that became its symbols 9 to 17.</summary>
+    /// <summary>The credit code of an organisation, or the nine-character 组织机构代码 that became characters 9 to 17 of that code.</summary>
     public string? PartyCode { get; set; }
 
     /// <summary>Numbers of the papers that the row names, a line for each.</summary>
@@ -56,7 +56,8 @@ internal sealed class BroughtIn : ISearched, IVersioned
     public Dictionary<string, string> Cells { get; set; } = [];
     public required string ImportId { get; init; }
 
-    /// <summary>The import that changed it last, and the cells before that; null and empty where none did, or a person has corrected it since.</summary>
+    /// <summary>The import that last changed the row, and the cells before that change; null and empty if no import changed it, or if a person has corrected it
+    /// since.</summary>
     public string? CorrectedBy { get; set; }
 
     [Encrypted("导入的历史记录")]

@@ -1,15 +1,15 @@
 namespace Qingjian.Matters.ImportedHistory;
 
-/// <summary>One imported row: its cells as they came, their correction, and its taking back.</summary>
+/// <summary>Shows the original cells of one imported row, and corrects or withdraws the row.</summary>
 internal static class CorrectPast
 {
     /// <param name="Title">Heading of the column.</param>
     /// <param name="Offers">Values to choose from; often none.</param>
-    /// <param name="Wide">It holds sentences.</param>
+    /// <param name="Wide">Whether the cell holds long text.</param>
     internal sealed record Cell(string Title, string Hint, bool Required, IReadOnlyList<string> Offers, bool Wide, string Text);
 
-    /// <param name="MayChange">The caller's post imports this kind.</param>
-    /// <param name="Blocked">Why it can no longer be corrected or taken back; null while it can.</param>
+    /// <param name="MayChange">Whether the caller's post may import this kind.</param>
+    /// <param name="Blocked">Why the row can no longer be corrected or withdrawn; null while it can.</param>
     internal sealed record View(ListPast.Row Row, long Version, IReadOnlyList<Cell> Cells, bool MayChange, string? Blocked);
 
     /// <param name="Cells">The whole row, by the headings of its columns.</param>

@@ -2,11 +2,11 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Matters.ImportedHistory;
 
-/// <summary>Before the installation, an imported table speaks for the days from its first row to its last. So do rows that came in otherwise, as long as
-/// no calendar month between them is without one. A stray row thus speaks for its own day alone.</summary>
+/// <summary>Finds the days before the installation for which data is available. An imported table covers the days from its first row to its last. Rows entered
+/// in other ways do the same, as long as every calendar month between them has a row. An isolated row therefore covers only its own day.</summary>
 internal sealed class FindKnownDays(MattersDb db) : IKnownDays
 {
-    /// <summary>A row that lies farther from the others is likely to have a slip in its year.</summary>
+    /// <summary>A row whose date is farther than this from the others is likely to have a mistyped year.</summary>
     private const int MonthsApartInTable = 6;
 
     private readonly Dictionary<(PastKind, string), List<(DateOnly, DateOnly)>> tables = [];
@@ -22,14 +22,14 @@ internal sealed class FindKnownDays(MattersDb db) : IKnownDays
         var known = KnownDays.Of(since, imported is null ? [] : await Tables(Enum.Parse<PastKind>(imported), area, ct));
         if (known.Brief(from, to) is null)
             return known;
-        // The months on both sides tell whether the rows go on there.
+        // The months on both sides show whether the rows continue there.
         var days = await daysOf(asked with { From = FirstOf(from).AddMonths(-1), To = new[] { eve, FirstOf(to).AddMonths(2).AddDays(-1) }.Min() });
         return KnownDays.Of(since, [.. known.Earlier, .. Runs(days, 1)]);
     }
 
     private static DateOnly FirstOf(DateOnly day) => day.AddDays(1 - day.Day);
 
-    // A city's table speaks for each county that it has a row of, on all its days.
+    // A city's table covers its whole date range for each county that has a row in it.
     private async Task<List<(DateOnly, DateOnly)>> Tables(PastKind kind, string area, CancellationToken ct)
     {
         if (tables.TryGetValue((kind, area), out var found))
@@ -43,7 +43,7 @@ internal sealed class FindKnownDays(MattersDb db) : IKnownDays
         return tables[(kind, area)] = [.. days.GroupBy(each => each.ImportId, each => each.Day).SelectMany(table => Runs(table, MonthsApartInTable))];
     }
 
-    // Each day, and the time to the next one where that is at most so many calendar months later.
+    // Returns a period for each day, and for each gap to the next day if that day is at most the given number of calendar months later.
     private static IEnumerable<(DateOnly, DateOnly)> Runs(IEnumerable<DateOnly> days, int months)
     {
         var sorted = days.Distinct().Order().ToList();

@@ -4,8 +4,8 @@ using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Matters.ImportedHistory;
 
-/// <summary>Looks once at each complaint and clue that an earlier build stored, and notes where its informant stands (<see cref="StoredQuotes"/>). No text is
-/// changed. A row that needs a lost key is looked at again at the next start.</summary>
+/// <summary>Screens once each complaint and clue that an earlier build stored, and records where its informant is mentioned (<see cref="StoredQuotes"/>). No
+/// text is changed. A row that needs a lost key is screened again at the next start.</summary>
 internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, SealInformant seal, InformantMasks masks, ILogger<FindStoredInformants> log)
     : IDataMigration
 {
@@ -33,7 +33,7 @@ internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, 
                     await Rows([.. done]).ExecuteUpdateAsync(set => set.SetProperty(row => EF.Property<bool>(row, nameof(Clue.Screened)), true), ct);
                 });
             }
-            // The program starts without its keys too, and says so.
+            // The program starts even without its keys, and logs the failure.
             catch (Exception fault) when (fault is CryptographicException or DbUpdateException { InnerException: CryptographicException })
             {
                 log.LogError(fault, "The originals of stored informants could not be sealed.");
@@ -58,7 +58,7 @@ internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, 
             var clue = clues.GetValueOrDefault(one.ClueId ?? "");
             if (clue is not null)
                 Note(clue, mask);
-            // Of what the office wrote beside it, only what is known to be his.
+            // In the office's own notes, only details known to be the informant's are collected.
             foreach (var text in steps[one.Id].SelectMany(step => new[] { step.Title, step.Reason }).Append(clue?.Opinion).OfType<string>())
                 quotes.UnionWith(mask.QuotesIn(text, onlyKnown: true));
             if (whole)
@@ -90,7 +90,7 @@ internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, 
         var entity = ("clue", clue.Id, clue.Number);
         Note(entity, "事项", clue.Content, mask);
         Note(entity, "地点", clue.Place, mask);
-        // The name of a firm came from the register, not from him.
+        // The name of a firm came from the register, not from the informant.
         if (clue.EnterpriseId is null)
             Note(entity, "对象", clue.Target, mask);
     }
@@ -103,7 +103,7 @@ internal sealed class FindStoredInformants(MattersDb db, MainDatabase database, 
         originals.Add((entity.Type, entity.Id, entity.Number, label, text));
     }
 
-    // The quotes first, for they need no key. The originals are copied because a later act may save the text as it was read.
+    // Saves the quotes first, because they need no key. The originals are copied because a later action may save the text as it was read.
     private async Task Keep(CancellationToken ct)
     {
         var (found, texts) = (quotes.ToList(), originals.Distinct().ToList());

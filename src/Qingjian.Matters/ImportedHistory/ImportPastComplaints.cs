@@ -5,7 +5,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.ImportedHistory;
 
-/// <summary>信访台账: complaints that were dealt with. Who complained is no column of it.</summary>
+/// <summary>信访台账: imports complaints that were already dealt with. The table has no column for the informant.</summary>
 internal sealed class ImportPastComplaints(PastOffice office, Workflow<Complaint> workflow) : PastImport<Complaint>(office, workflow)
 {
     private const string Number = "举报编号",
@@ -23,7 +23,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Workflow<Complaint
         Due = "办理期限",
         Rating = "满意度";
 
-    /// <summary>The columns in which an informant may stand.</summary>
+    /// <summary>The columns in which an informant may be mentioned.</summary>
     private static readonly string[] FreeTexts = [Place, Text, Findings, Result];
 
     private static readonly (string, ComplaintState)[] Endings =
@@ -51,7 +51,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Workflow<Complaint
 
     private static readonly (string, Satisfaction?)[] Ratings = [.. Enum.GetValues<Satisfaction>().Select(each => (each.InChinese(), (Satisfaction?)each))];
 
-    // A word such as 未回访 can be settled as no rating at all.
+    // A word such as 未回访 can be mapped to no rating at all.
     private static readonly (string, Satisfaction?)[] RatingsOrNone = [.. Ratings, ("未评价", null)];
 
     private static readonly (string, Channel)[] Channels =
@@ -183,7 +183,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Workflow<Complaint
                 State = state,
                 ImportedOn = Db.Today,
                 Channel = channel,
-                // The hotline's next table may still hold it.
+                // The hotline's next table may still contain this complaint.
                 OuterNumber = number.Length > 0 ? number : null,
                 Kind = kind,
                 Lasting = Lasting.Unsaid,
@@ -197,7 +197,7 @@ internal sealed class ImportPastComplaints(PastOffice office, Workflow<Complaint
                 ProvedAs = proved is True or Untrue ? null : proved,
                 Reply = reply,
                 RepliedAt = Start(closed),
-                // Without the day of the reply it would count as overdue.
+                // Without the day of the reply, the complaint would count as overdue.
                 DueAt = closed is not null && due is { } last ? BeijingTime.EndOf(last) : null,
                 Satisfaction = rating,
             };

@@ -5,7 +5,8 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.ImportedHistory;
 
-/// <summary>检查台账: a row for each visit. It becomes a closed task, for tasks are what caps, plans and statistics count; its record stays on paper.</summary>
+/// <summary>检查台账: one row for each visit. Each row becomes a closed task, because caps, plans and statistics count tasks; the inspection record stays on
+/// paper.</summary>
 internal sealed partial class ImportPastInspections(PastOffice office, Workflow<FieldTask> workflow, InquiryLaw law) : PastImport<FieldTask>(office, workflow)
 {
     private const string Number = "检查编号",
@@ -162,7 +163,7 @@ internal sealed partial class ImportPastInspections(PastOffice office, Workflow<
         };
     }
 
-    // Null where the words say both, or speak of an earlier visit.
+    // Infers from the findings whether a problem was found; null if the text says both, or refers to an earlier visit.
     private static bool? FoundIn(string findings)
     {
         var text = UserInput.Narrow(findings);

@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.ImportedHistory;
 
-/// <summary>整改台账: problems that were closed, and those that are still being mended, each as far as it has come.</summary>
+/// <summary>整改台账: imports problems that were closed and problems still being rectified, each in the state that it has reached.</summary>
 internal sealed class ImportPastProblems(PastOffice office, Workflow<Problem> workflow) : PastImport<Problem>(office, workflow)
 {
     private const string Number = "问题编号",
@@ -125,7 +125,7 @@ internal sealed class ImportPastProblems(PastOffice office, Workflow<Problem> wo
             return (problem, problem.Number);
         });
 
-        // An old ledger is taken as it was written, so each of its texts may be as long as the problem itself.
+        // An old ledger is accepted as written, so each of its texts may be as long as the description of the problem.
         string? Said(string title) => cells.ReadField<Problem>(title, nameof(Problem.Matter), optional: true) is { Length: > 0 } text ? text : null;
     }
 }

@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.ImportedHistory;
 
-/// <summary>What is stored already, in every area: nothing comes in twice, whoever imports it and as whatever kind.</summary>
+/// <summary>The rows and paper numbers already stored, in all areas, so that nothing is imported twice, by any user or as any kind.</summary>
 internal sealed class KnownPast
 {
     private readonly Dictionary<string, string> imported = [];
@@ -33,7 +33,7 @@ internal sealed class KnownPast
             if (row.Kind != kind)
                 continue;
             known.Rows[row.RowKey] = row.Id;
-            // A row that was given its number here may come back with it.
+            // A row that was given its number by this program may be imported again under that number.
             known.Rows.TryAdd(PastNumbers.KeyOf(row.Number), row.Id);
         }
         if (cases)
@@ -44,10 +44,10 @@ internal sealed class KnownPast
         return known;
     }
 
-    /// <summary>Hands a row back that names the paper of another one.</summary>
+    /// <summary>Rejects a row that names a paper belonging to another record.</summary>
     /// <param name="cells">The row.</param>
-    /// <param name="papers">Its numbers.</param>
-    /// <param name="owner">Its id, or its place in the table.</param>
+    /// <param name="papers">The row's paper numbers.</param>
+    /// <param name="owner">The row's id, or its position in the table.</param>
     public void Claim(Cells cells, IEnumerable<(string Title, string Number)> papers, string owner)
     {
         foreach (var (title, number) in papers)

@@ -1,12 +1,12 @@
 namespace Qingjian.Matters.ImportedHistory;
 
-/// <summary>历史数据: all that was brought in, of every kind.</summary>
+/// <summary>历史数据: all imported rows, of every kind.</summary>
 internal static class ListPast
 {
-    /// <param name="Id">That of the thing.</param>
+    /// <param name="Id">The id of the imported entity.</param>
     /// <param name="Path">Its page in the console.</param>
     /// <param name="Day">Beijing day of the decision, the filing, the visit, the receipt or the discovery.</param>
-    /// <param name="EnterpriseId">The source in whose file it lies; null where it names none that is registered.</param>
+    /// <param name="EnterpriseId">The source in whose file the row is stored; null if the row names no registered source.</param>
     internal sealed record Row(
         string Id,
         PastKind Kind,

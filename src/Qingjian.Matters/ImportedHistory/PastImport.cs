@@ -3,22 +3,22 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.ImportedHistory;
 
-/// <summary>What every import of the past works with.</summary>
+/// <summary>The services that every historical import uses.</summary>
 internal sealed record PastOffice(MattersDb Db, PastReader Reader, PastNumbers Numbers, LiveSignals Live);
 
-/// <summary>The same for every table of the past: a row becomes an ordinary thing in the state that it had, is known again in the next table, and can be
-/// corrected or taken back until somebody works on it. No fact is told, so nothing is published, sent or begun because of it.</summary>
+/// <summary>The base of all imports of historical tables. A row becomes an ordinary entity in the state that it had, is recognised in a later import, and can
+/// be corrected or withdrawn until somebody works on it. No event is raised, so the import does not publish, send or start anything.</summary>
 internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) : IPastImport
     where T : class, IStateful
 {
     private const string Brings = "bring-in";
 
-    // These words begin the lines of the time line, by which an undo knows that a correction stands.
+    // The history entries begin with these words, by which an undo knows that a correction is in effect.
     private const string Corrects = "更正导入的",
         Restores = "恢复导入的";
     private const int AtOnce = 200;
 
-    // Whoever imports has not handled these things: they stay out of his 已办, and he may still review them.
+    // The importing user has not handled these entities, so they stay out of that user's 已办, and the user may still review them.
     private static readonly OriginalActor Importer = new("past", "历史导入", "");
     private static readonly Dictionary<string, string> NoFields = [];
 
@@ -36,21 +36,21 @@ internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) :
     protected PastReader Reader => office.Reader;
     protected PastNumbers Numbers => office.Numbers;
 
-    /// <summary>Kind of the thing, as in its life.</summary>
+    /// <summary>Entity type, as in its state machine.</summary>
     protected abstract string Type { get; }
 
-    /// <summary>The columns that tell the rows apart, and that name the party.</summary>
+    /// <summary>The titles of the column that identifies a row and of the column that names the party.</summary>
     protected abstract (string Key, string Party) Titles { get; }
 
-    /// <summary>What the first of these columns holds in an export of the things' list.</summary>
+    /// <summary>The values that the key column has in an export of the entities' list.</summary>
     protected abstract IQueryable<string> ListedNumbers { get; }
 
     public abstract Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct);
 
-    /// <summary>Gives what reads one row; whatever is wrong with it goes to its cells.</summary>
+    /// <summary>Returns the function that reads one row. The function reports any faults on the row's cells.</summary>
     protected abstract Task<Func<Cells, Task<PastRow<T>>>> Read(CancellationToken ct);
 
-    /// <summary>Removes what was made along with a thing, before it is made anew or removed itself.</summary>
+    /// <summary>Removes what was created along with an entity, before the entity is recreated or removed itself.</summary>
     protected virtual Task Clear(T entity, bool forGood, CancellationToken ct) => Task.CompletedTask;
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
@@ -77,7 +77,7 @@ internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) :
                     cells.Known(Titles.Key, "这条记录已经导入过。");
                 else
                 {
-                    // A table with fewer columns takes nothing away.
+                    // A table with fewer columns does not erase stored values.
                     row = row with
                     {
                         Cells = [.. row.Cells.Select((text, at) => text.Length > 0 ? text : was.Cells.GetValueOrDefault(columns[at].Title, ""))],
@@ -85,7 +85,7 @@ internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) :
                     past = await read(cells = new Cells(columns, row));
                 }
             }
-            // The cells are kept and read again at each correction, so they say what was chosen.
+            // The cells are stored and read again at each correction, so they must record the values that were chosen.
             row = cells.AsSettled();
             var changed = was is null ? null : Changes(was, columns, row, past);
             if (changed is [])
@@ -184,14 +184,14 @@ internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) :
             At = at,
         };
 
-    /// <summary>What reads rows, and what they are held against.</summary>
+    /// <summary>Prepares the row reader and loads the stored keys that rows are compared with.</summary>
     protected async Task<(Func<Cells, Task<PastRow<T>>> Read, KnownPast Known)> Prepare(CancellationToken ct)
     {
         await Reader.Load(ct);
         return (await Read(ct), await KnownPast.Of(Db, Kind, ct));
     }
 
-    /// <summary>Checks cells that come from no table, and prepares what they say.</summary>
+    /// <summary>Validates cells that do not come from a table, and prepares the resulting entity for saving.</summary>
     protected async Task<Refusal?> Bring(
         BroughtIn kept,
         IReadOnlyDictionary<string, string> given,
@@ -240,7 +240,7 @@ internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) :
                 .Where(cell => cell.From != cell.To),
         ];
 
-    // Those that have a paper or a step of a person, each with the last such step.
+    // Finds the entities that have a paper or a step made by a person, each with the last such step.
     private async Task<Dictionary<string, Step?>> Worked(string[] ids, CancellationToken ct)
     {
         var (importer, installation) = (Importer.PersonId, Caller.System.PersonId);
@@ -252,7 +252,7 @@ internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) :
         return worked;
     }
 
-    // Those with a correction, by hand or by a later table, that was not taken back, each with the moment of its last line.
+    // Finds the entities with a correction, by hand or by a later table, that was not undone, each with the time of its last import history entry.
     private async Task<Dictionary<string, DateTimeOffset>> Corrected(string[] ids, CancellationToken ct)
     {
         var importer = Importer.PersonId;
@@ -293,7 +293,7 @@ internal abstract class PastImport<T>(PastOffice office, Workflow<T> workflow) :
         (kept.PaperNumbers, kept.Cells) = (string.Join('\n', past.Papers.Select(paper => paper.Number)), cells);
     }
 
-    // Its lines in the time line and the evidence log stay, as all do.
+    // The entity's entries in the history and the evidence log stay, as all entries do.
     private async Task Drop(BroughtIn row, CancellationToken ct)
     {
         var entity = await Db.Set<T>().SingleAsync(each => each.Id == row.Id, ct);

@@ -2,7 +2,7 @@ using Qingjian.Platform.Documents.Papers.Numbers;
 
 namespace Qingjian.Matters.ImportedHistory;
 
-/// <summary>Numbers that were given before this program: how they are compared, and how its own series go on above them.</summary>
+/// <summary>Numbers that were issued before this program was used: how they are compared, and how the program's own series continue after them.</summary>
 internal sealed partial class PastNumbers(MattersDb db, IOfficers officers) : IEarlierNumbers
 {
     private static readonly Dictionary<string, string> Series = new()
@@ -24,14 +24,14 @@ internal sealed partial class PastNumbers(MattersDb db, IOfficers officers) : IE
     [GeneratedRegex("(?<word>任务|现检|信访|问题)/(?<year>[0-9]{4})/(?<serial>[0-9]{1,6})$")]
     private static partial Regex Own { get; }
 
-    /// <summary>The same for every way of writing one number: 〔2025〕7号 and [2025]第07号.</summary>
+    /// <summary>A key that is identical for every way of writing a number, such as 〔2025〕7号 and [2025]第07号.</summary>
     public static string KeyOf(string number) => Padding.Replace(Brackets.Replace(UserInput.NameKey(number), "/"), "");
 
-    /// <summary>The same for a register that may begin again each year without saying so: 231号.</summary>
+    /// <summary>The key of a number from a register that may restart each year without stating the year, such as 231号.</summary>
     public static string KeyOf(string number, DateOnly day) =>
         KeyOf(number) is var key && key.Contains('/', StringComparison.Ordinal) ? key : $"{day.Year}:{key}";
 
-    /// <summary>A short key for a row that only its words tell from others.</summary>
+    /// <summary>A short key for a row that can be distinguished only by its text.</summary>
     public static string Digest(string words) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(UserInput.NameKey(words))))[..24];
 
     public async Task<IReadOnlyList<string>> Of(int year, CancellationToken ct)
@@ -45,12 +45,13 @@ internal sealed partial class PastNumbers(MattersDb db, IOfficers officers) : IE
         return [.. rows.SelectMany(numbers => numbers.Split('\n')).Where(number => number.Contains(digits, StringComparison.Ordinal))];
     }
 
-    /// <summary>The number of a row. One that has the form of a series of this program moves that series on; a row without any gets one that says so.</summary>
+    /// <summary>Assigns the number of a row. A number in the form of one of this program's series advances that series; a row without a number gets one that
+    /// marks it as historical.</summary>
     /// <param name="typed">As the table has it; empty for none.</param>
     /// <param name="word">E.g. 检查.</param>
     /// <param name="day">Beijing day of the row.</param>
-    /// <param name="division">Where it lies.</param>
-    /// <param name="former">What it had before a correction.</param>
+    /// <param name="division">The division of the row.</param>
+    /// <param name="former">The number that the row had before a correction.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<string> Take(string typed, string word, DateOnly day, string division, string? former, CancellationToken ct)
     {

@@ -2,8 +2,8 @@ using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Matters.ImportedHistory;
 
-/// <summary>Tells the opening guide which kinds of the past were brought in. A bureau may have no open cases, complaints or problems, so only decisions
-/// and inspections are asked for; neither stops a case.</summary>
+/// <summary>Reports to the opening guide which kinds of historical data were imported. A bureau may have no open cases, complaints or problems, so only
+/// decisions and inspections are asked for; missing either does not block a case.</summary>
 internal sealed class PastOpening(MattersDb db, IEnumerable<IPastImport> kinds) : IOpeningSource
 {
     private static readonly Dictionary<PastKind, string> Needed = new()

@@ -6,17 +6,17 @@ namespace Qingjian.Matters.ImportedHistory;
 /// <param name="Name">As the row has it.</param>
 /// <param name="Code">Credit code or 组织机构代码 as the row has it.</param>
 /// <param name="Source">The registered source; null for anybody else.</param>
-/// <param name="Division">Of the row, else of the source, else of whoever imports.</param>
+/// <param name="Division">The division of the row, else of the source, else of the importing user.</param>
 internal sealed record PastParty(string Name, string? Code, SourceEnterprise? Source, string Division);
 
 /// <summary>An officer that a row names; one who is not on post today has no card.</summary>
 internal sealed record PastOfficer(string Name, PersonCard? Card)
 {
-    /// <summary>Those who have left are counted by their name.</summary>
+    /// <summary>Officers who have left are identified by their name.</summary>
     public string Id => Card?.PersonId ?? $"past:{Name}";
 }
 
-/// <summary>Reads the cells that all tables of the past have: party, county, officers, days.</summary>
+/// <summary>Reads the cells that all historical tables have: party, county, officers and days.</summary>
 internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divisions, IOfficers officers)
 {
     public const string Code = "统一社会信用代码",
@@ -28,7 +28,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
     private ILookup<string, SourceEnterprise> byCode = null!,
         byName = null!;
 
-    /// <summary>The rows were accepted by an earlier release: what would be asked of a person is left open instead.</summary>
+    /// <summary>The rows were accepted by an earlier release, so values that a person would be asked to clarify are left open instead.</summary>
     public bool Lenient { get; set; }
 
     /// <summary>The columns that <see cref="Party"/> reads beside the name.</summary>
@@ -45,7 +45,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
             },
         ];
 
-    /// <summary>Before the first row.</summary>
+    /// <summary>Loads the registered sources. Call this before reading the first row.</summary>
     public async Task Load(CancellationToken ct)
     {
         var all = await sources.AllEnterprises(ct);
@@ -57,10 +57,10 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
             .ToLookup(each => each.name, each => each.source);
     }
 
-    /// <summary>The party of a row. The code decides; of several plants that share it, the one whose name or county fits.</summary>
+    /// <summary>Reads the party of a row. The code decides; among several plants that share it, the plant whose name or county matches is chosen.</summary>
     /// <param name="cells">The row.</param>
     /// <param name="title">Column of the name.</param>
-    /// <param name="required">A row without a name is handed back.</param>
+    /// <param name="required">Whether a row without a name is rejected.</param>
     public PastParty Party(Cells cells, string title, bool required = true)
     {
         var (name, code) = (cells.ReadLine(title), CodeOf(cells));
@@ -92,7 +92,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
         return new(name.Length > 0 ? name : source?.Name ?? "", code, source, division);
     }
 
-    /// <summary>Tells that a party which is not registered comes in without a file.</summary>
+    /// <summary>Adds a note that an unregistered party is imported without an enterprise file.</summary>
     public static void NoteUnregistered(Cells cells, string title, PastParty party)
     {
         if (party is { Source: null, Name.Length: > 0 })
@@ -112,7 +112,7 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
             people[division[..4]] = known = (await officers.Colleagues(division, ct))
                 .SelectMany(card => new[] { card.Name, $"{card.Name}({card.Organisation.ShortName})" }, (card, name) => (card, name))
                 .ToLookup(each => UserInput.NameKey(each.name), each => each.card);
-        // Blanks stand between names, and within a name of two characters.
+        // Spaces may occur between names, and also within a name of two characters.
         List<PastOfficer> named =
         [
             .. names
@@ -128,11 +128,11 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
         return named;
     }
 
-    /// <summary>A day that is over, or today; null when the cell is empty or wrong.</summary>
+    /// <summary>Reads a day that is today or earlier; null if the cell is empty or invalid.</summary>
     /// <param name="cells">The row.</param>
     /// <param name="title">Column.</param>
-    /// <param name="required">A row without it is handed back.</param>
-    /// <param name="after">Column and day of what came before it.</param>
+    /// <param name="required">Whether a row without the day is rejected.</param>
+    /// <param name="after">The column and day of an earlier event that this day must not precede.</param>
     public DateOnly? Day(Cells cells, string title, bool required = false, (string Title, DateOnly? Day) after = default)
     {
         var day = cells.Day(title);
@@ -177,7 +177,8 @@ internal sealed class PastReader(MattersDb db, ISources sources, IDivisions divi
         }
         if (fitting.Count > 1 && fitting.FindAll(each => each.Division == county) is [var there])
             return there;
-        // Only the plants of one company are a choice. Namesakes of several codes leave the row without a file, until its code is given.
+        // The user is asked to choose only among the plants of one company. Namesakes with different codes leave the row without an enterprise file until its
+        // code is given.
         if (fitting.Count > 1 && !Lenient && fitting.DistinctBy(each => each.CreditCode).Count() == 1)
             cells.Fault(Plant, Choose(fitting));
         else if (fitting is [var only] && plant is null && name.Length > 0 && UserInput.NameKey(only.Name) != key)

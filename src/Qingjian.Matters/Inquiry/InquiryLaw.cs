@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Matters.Inquiry;
 
-/// <summary>The law tables that only this room reads: sources of clues, limits of task steps.</summary>
+/// <summary>The law tables that only this module reads: sources of clues, time limits of task steps.</summary>
 internal sealed class InquiryLaw(IOptions<StorageOptions> storage, OwnLaw? own = null)
 {
     private readonly LawTable<ClueSources> sources = new(storage.Value, "clue-sources");
@@ -14,10 +14,10 @@ internal sealed class InquiryLaw(IOptions<StorageOptions> storage, OwnLaw? own =
     private readonly LawTable<MatterCatalogue> matters = new(storage.Value, "enforcement-matters", own);
     private readonly LawTable<SourceKindTable> kinds = new(storage.Value, "source-entries");
 
-    /// <summary>What makes a clue registered on a day urgent.</summary>
+    /// <summary>The priority rule for a clue registered on a day.</summary>
     public PriorityRule Priorities(DateOnly day) => priorities.On(day).Body;
 
-    /// <summary>What is inspected on a day, with the digest of its file.</summary>
+    /// <summary>The catalogue of matters inspected on a day, with the digest of its file.</summary>
     public LawVersion<MatterCatalogue> Matters(DateOnly day)
     {
         var version = matters.On(day);
@@ -33,7 +33,7 @@ internal sealed class InquiryLaw(IOptions<StorageOptions> storage, OwnLaw? own =
     /// <summary>The limits of task steps that begin on a day, with the digest of their file.</summary>
     public LawVersion<TaskSteps> Steps(DateOnly day) => steps.On(day);
 
-    /// <summary>The highest percentage of a step's time at which any version reminds.</summary>
+    /// <summary>The highest percentage of a step's time at which any version sends a reminder.</summary>
     public int LastEscalation => steps.Ever.SelectMany(each => each.Body.EscalateAtPercent).DefaultIfEmpty().Max();
 
     /// <summary>How often enterprises may be visited in the year of a day.</summary>

@@ -46,7 +46,8 @@ internal static class InquiryModule
         services
             .AddScoped<FilingClock>()
             .AddScoped<IRunningDeadlines, RecountFiling>()
-            // A clue does not keep that its day was provisional, so no start knows that it waits for a year.
+            // A clue does not store whether its deadline was provisional, so at start-up the program cannot tell that the clue is waiting for a year's
+            // calendar.
             .AddDue<Clue, FilingClock>(
                 "立案期限",
                 clue => clue.FilingDone == null && clue.CaseId == null && clue.FilingDue != null,

@@ -6,7 +6,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Inquiry;
 
-/// <summary>How the rows of this wing lie in the tables.</summary>
+/// <summary>How the entities of this feature map to tables.</summary>
 internal static class InquiryTables
 {
     public static void Map(ModelBuilder model)

@@ -12,8 +12,8 @@ internal sealed record LawQuestion(
     string? Unit = null
 )
 {
-    /// <summary>As a form asks it, under a heading.</summary>
-    /// <summary>Questions of the checklists of industries that ask the same; beside one of them this one is left out.</summary>
+    /// <summary>A question can be converted to a form question under a heading.</summary>
+    /// <summary>The questions in industry checklists that ask the same thing; this question is left out if one of them is present.</summary>
     public IReadOnlyList<string> SameAs { get; init; } = [];
 
     public FormQuestion Under(string group) => new(Id, group, Question, "", [], AnswerType, [], false, Key) { Choices = Choices ?? [], Unit = Unit };

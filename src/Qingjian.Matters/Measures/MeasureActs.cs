@@ -10,7 +10,7 @@ internal static class MeasureStateMachine
         .UserAction<ReasonRequest>("lift", "解除", Permission.ExecuteDecisions, From(MeasureState.InForce).To(MeasureState.Lifted));
 }
 
-/// <summary>提请联动: the decision that it rests on is named, and proved by its paper.</summary>
+/// <summary>提请联动: the request names the decision that it is based on, and attaches that decision's paper as proof.</summary>
 internal static class AskForMeasure
 {
     internal sealed record Request(

@@ -9,7 +9,7 @@ using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Matters.Mobile;
 
-/// <summary>The officer's phone: what it takes along, and how what it brings back becomes a sealed record.</summary>
+/// <summary>The officer's phone: the data that it downloads for a visit, and how the notes that it uploads become a sealed record.</summary>
 internal static class MobileModule
 {
     public static IServiceCollection AddMobile(this IServiceCollection services)

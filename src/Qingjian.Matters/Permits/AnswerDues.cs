@@ -12,7 +12,7 @@ internal enum PermitDueAnswer
     Waived,
 }
 
-/// <summary>What officers and enterprises say of due days, of one or of many.</summary>
+/// <summary>Records the answers of officers and enterprises about due days, singly or in bulk.</summary>
 internal sealed class AnswerDues(MattersDb db, PermitCalendar calendar, LiveSignals live)
 {
     internal sealed record Finding(

@@ -112,7 +112,7 @@ internal sealed class AnswerPermitQuestions(
             ct
         );
 
-    // Each question has its own commit, which takes the note along.
+    // Each question has its own commit, which also saves its note.
     private async Task<Outcome<PermitTally>> Each(
         IReadOnlyList<string> ids,
         Refusal? fault,

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Permits;
 
-/// <summary>Holds permit reports against the totals of automatic monitoring. Nothing is stored, so late data and corrections count at once.</summary>
+/// <summary>Compares permit reports with the totals of automatic monitoring. Nothing is stored, so late data and corrections take effect at once.</summary>
 internal sealed class CompareReports(MattersDb db, ISources sources, IEmittedAmounts amounts, ReportLines names, PermitLaw law)
 {
     // Reports on waste water give the total of the plant in two parts.

@@ -34,7 +34,7 @@ internal enum AmountMatch
 
 /// <summary>A reported amount beside the measured one, in tonnes.</summary>
 /// <param name="Measured">The sum of the valid hours; null without any. Missing hours can only make it too small.</param>
-/// <param name="Substituted">What the rules put in for other hours. It never makes a report understated.</param>
+/// <param name="Substituted">The amount that the rules substitute for the other hours. It never makes a report count as understated.</param>
 /// <param name="ValidPercent">Valid hours among all hours of the period in which the outlet was not stopped.</param>
 internal sealed record ComparedAmount(
     string Place,
@@ -51,10 +51,10 @@ internal sealed record ComparedAmount(
     /// <summary>许可年排放量 of the measured outlets, where each has one; only in a report on a whole year.</summary>
     internal decimal? Permitted { get; init; }
 
-    // No percentage excuses a report that keeps within the permit where the measurement does not.
+    // Whether the report is within the permit while the measurement exceeds it. The percentage tolerance does not apply then.
     private bool HidesExcess => Permitted > 0 && Reported <= Permitted && Measured > Permitted;
 
-    /// <summary>Tonnes as sentences and lists give them. Some grams are not rounded to nought.</summary>
+    /// <summary>Rounds tonnes for sentences and lists. An amount of a few grams is not rounded to zero.</summary>
     public static decimal Shown(decimal? tonnes) => UserInput.Trimmed(Math.Round(tonnes.GetValueOrDefault(), tonnes < 0.001m ? 9 : 4));
 
     public AmountMatch Judge(PermitChecks rule)

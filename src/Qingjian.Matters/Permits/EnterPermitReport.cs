@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Permits;
 
-/// <summary>Types, corrects and removes one report as a whole.</summary>
+/// <summary>Enters, corrects or removes a whole report.</summary>
 internal static class EnterPermitReport
 {
     private const int MaxLines = 2000;
@@ -9,7 +9,7 @@ internal static class EnterPermitReport
     internal sealed record Line(string Place, string Pollutant, string Amount);
 
     /// <param name="Replaces">The period of the report that is corrected.</param>
-    /// <param name="Stamp">Of that report, as the page showed it.</param>
+    /// <param name="Stamp">The stamp of the corrected report, as the page showed it.</param>
     internal sealed record Request(
         string Period,
         IReadOnlyList<Line> Lines,

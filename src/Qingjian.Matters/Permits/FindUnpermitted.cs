@@ -26,14 +26,14 @@ internal sealed record Unpermitted(PermitFile File, PermitLack Lack, string Why)
 /// <summary>What the tables of other systems say about the permits of registered sources.</summary>
 internal interface IPermitsElsewhere
 {
-    /// <summary>The numbers of the permits that hold today in an imported list, by source.</summary>
+    /// <summary>The numbers of the permits in an imported list that are valid today, by source.</summary>
     Task<ILookup<string, string>> Listed(IReadOnlyList<SourceEnterprise> firms, CancellationToken ct);
 
     /// <summary>The sources that were found to produce without a permit, each with the day on which that was decided; null while it is open.</summary>
     Task<ILookup<string, DateOnly?>> Producing(SomeSources which, CancellationToken ct);
 }
 
-/// <summary>Holds the industries of sources against the 分类管理名录.</summary>
+/// <summary>Compares the industries of sources with the 分类管理名录.</summary>
 internal sealed class FindUnpermitted(MattersDb db, PermitFiles files, ISources sources, PermitLaw law, IPermitsElsewhere elsewhere)
 {
     public async Task<List<Unpermitted>> Of(SomeSources which, CancellationToken ct)
@@ -46,7 +46,7 @@ internal sealed class FindUnpermitted(MattersDb db, PermitFiles files, ISources 
         if (lacks.Count == 0)
             return [];
         var (listed, producing) = (await elsewhere.Listed(lacks.ConvertAll(each => each.Firm), ct), await elsewhere.Producing(which, ct));
-        // Where the tables show production the lack is a hit of the cross-checks, and is decided there. A later expiry is a new question.
+        // If the imported tables show production, the missing permit is a cross-check hit and is decided there. A later expiry is a new question.
         return
         [
             .. lacks

@@ -68,7 +68,7 @@ internal sealed class ImportPermitReports(MattersDb db, ISources sources, Report
                     await db.Set<ReportedAmount>().AsNoTracking().Where(each => each.Year == line.Year && each.Period == line.Period).ToListAsync(ct)
                 ).ToLookup(each => each.Key());
             var known = ofPeriod[line.Id].MaxBy(each => each.EnteredAt);
-            // A blank cell takes nothing away.
+            // A blank cell does not erase the stored value.
             line.SubmittedOn ??= known?.SubmittedOn;
             if (cells.AsTyped(Amount).Length == 0)
                 line.Tonnes = known?.Tonnes;

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Permits;
 
-/// <summary>Keeps the current due days of all permits as rows, so that their list need not work them out for every source.</summary>
+/// <summary>Stores the current due days of all permits as rows, so that their list need not calculate them for every source.</summary>
 [Job("更新许可事项")]
 internal sealed class KeepPermitDues(MattersDb db, PermitCalendar calendar, ISources sources) : QueuedJob("permit-due")
 {

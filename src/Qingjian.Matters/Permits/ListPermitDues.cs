@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Permits;
 
-/// <summary>The last and the next due day of each duty of all permits, and whatever was missed.</summary>
+/// <summary>The last and the next due day of each obligation of all permits, and whatever was missed.</summary>
 internal static class ListPermitDues
 {
     internal sealed record Row(
@@ -76,7 +76,7 @@ internal static class ListPermitDues
             due.CanRemind(today)
         );
 
-    // The kept rows are those that an official sees. While their job is behind, they are worked out once for all tabs, pages and searches.
+    // The stored rows are those that an official sees. While their job is behind, the rows are calculated once and shared by all tabs, pages and searches.
     private static async Task<IEnumerable<PermitDueRow>> Read(
         Filter filter,
         MattersDb db,

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Permits;
 /// <summary>The urgent states come first.</summary>
 internal enum PermitDueState
 {
-    /// <summary>Only an officer who has looked says so.</summary>
+    /// <summary>Set only by an officer who has checked.</summary>
     [Label("逾期未完成", Tone.Bad)]
     Missed,
 
@@ -30,13 +30,13 @@ internal enum PermitDueState
     Waived,
 }
 
-/// <summary>One due day of a duty.</summary>
+/// <summary>One due day of a permit obligation.</summary>
 internal sealed record PermitDue(SourceEnterprise Firm, PermitDuty Duty, PermitPeriod? Period, DateOnly DueOn) : PermitItem(Firm, $"{Duty.Key}-{Period?.Name}")
 {
     public PermitDueState State { get; init; }
     public string Remark { get; init; } = "";
 
-    /// <summary>A report or results are stored, which no note overrules.</summary>
+    /// <summary>Whether a report or results are stored. No note overrules them.</summary>
     public bool OnFile { get; init; }
 
     /// <summary>The enterprise has said that it is done, and no officer has looked since.</summary>
@@ -59,7 +59,7 @@ internal sealed record PermitDue(SourceEnterprise Firm, PermitDuty Duty, PermitP
     public bool IsOpen => !Claimed && State is PermitDueState.Missed or PermitDueState.Soon or PermitDueState.Unknown or PermitDueState.Later;
 }
 
-/// <summary>Works out where each due day stands, from reports, results and notes.</summary>
+/// <summary>Calculates the state of each due day from reports, results and notes.</summary>
 internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSamples samples, ReportLines names, PermitLaw law)
 {
     public async Task<List<PermitDue>> Dues(SomeSources which, CancellationToken ct) => [.. (await Of(which, ct)).SelectMany(each => each.Dues)];
@@ -102,10 +102,10 @@ internal sealed class PermitCalendar(MattersDb db, PermitFiles files, IOwnSample
 
         PermitDutyRules RulesOn(DateOnly day) => rulesOn.TryGetValue(day, out var known) ? known : rulesOn[day] = law.Duties.On(day).Body;
 
-        // What an officer has checked stays in sight when the year turns.
+        // Due days that an officer has checked stay visible after the year changes.
         int FirstYear(PermitFile file) => notes.CheckedOn[file.Firm.Id].Append(today).Min().Year - 1;
 
-        // A renewed permit has a new day of issue. Reports and findings from before that day show that the duties are older.
+        // A renewed permit has a new day of issue. Reports and findings from before that day show that the obligations are older.
         PermitFile SinceFirstPermit(PermitFile file) =>
             periods[file.Firm.Id].Select(period => period.Last).Concat(notes.CheckedOn[file.Firm.Id]).Any(day => day < file.HeldSince)
                 ? file with

@@ -4,7 +4,7 @@ using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Matters.Permits;
 
-/// <summary>Makes the questions of a visit from a source's file. None has a sentence for 是, so the record says no more than was asked.</summary>
+/// <summary>Builds the questions of a visit from a source's file. No question has a sentence for 是, so the record says no more than was asked.</summary>
 internal sealed class PermitChecklist(
     MattersDb db,
     PermitFiles files,
@@ -61,11 +61,12 @@ internal sealed class PermitChecklist(
         return form with { Items = [.. first[true], .. form.Items, .. first[false]] };
     }
 
-    // Programs answer the questions of the catalogue of matters by their ids, and without a photo. One that takes their place is answered the same way.
+    // Programs answer the questions of the catalogue of matters by their ids, and without a photo. A question that replaces one of them is answered the same
+    // way.
     private static string? CatalogueId(PermitChecks.Item item, FormDefinition form) =>
         item is { AskedFor: General, SameAs: [var id, ..] } ? (form.Items.Any(asked => asked.Id == id) ? $"{id}@permit" : id) : null;
 
-    // The catalogue of matters says which questions are the same. Others are known by their article.
+    // The catalogue of matters says which questions are equivalent. Other questions are matched by their article.
     private bool IsAsked(PermitChecks.Item item, FormDefinition form)
     {
         if (item.SameAs.Count == 0)

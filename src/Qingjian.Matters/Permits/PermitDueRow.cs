@@ -23,12 +23,12 @@ internal sealed record PermitDueRow(
     bool CanRemind
 ) : IDivisionScoped
 {
-    /// <summary>The place of its state, and its own among those of its source.</summary>
+    /// <summary>The sort order of the row's state, and the row's position among those of its source.</summary>
     public int Urgency { get; init; }
     public int Ordinal { get; init; }
 }
 
-/// <summary>The stored due days go with a source whose import is undone.</summary>
+/// <summary>The stored due days are deleted with a source whose import is undone.</summary>
 internal sealed class UndoPermitDues : UndoRule
 {
     public override string Table => "registry_enterprise";

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Permits;
 
-/// <summary>One thing that a permit asks, with the days on which it is due. A continuing duty has none.</summary>
-/// <param name="Key">Tells it from the source's other duties.</param>
+/// <summary>One obligation under a permit, with the days on which it is due. A continuing obligation has none.</summary>
+/// <param name="Key">Distinguishes this obligation from the source's others.</param>
 /// <param name="Kind">As <c>law/permit-duties</c> names it.</param>
 /// <param name="Origin">Where its days come from, in Chinese.</param>
 internal sealed record PermitDuty(string Key, string Name, string Kind, string Origin, IReadOnlyList<(PermitPeriod? Period, DateOnly Due)> Days)
@@ -14,7 +14,7 @@ internal sealed record PermitDuty(string Key, string Name, string Kind, string O
     /// <summary>The lines of the self-monitoring plan whose results fulfil it.</summary>
     public IReadOnlyList<HeldEntry> Plan { get; init; } = [];
 
-    /// <summary>The duties of a permit, for the periods up to next year.</summary>
+    /// <summary>The obligations under a permit, for the periods up to next year.</summary>
     /// <param name="file">The permit.</param>
     /// <param name="stated">Its entries of the kind <c>permit-duty</c>.</param>
     /// <param name="plan">Its entries of the kind <c>self-monitoring</c>.</param>

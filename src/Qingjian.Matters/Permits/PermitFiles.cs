@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Permits;
 
-/// <summary>A source with the permit that its file holds; of several, the one that runs longest.</summary>
-/// <param name="Entry">Null without one. What only the enterprise itself says does not count.</param>
+/// <summary>A source with the permit in its file; if there are several, the one that is valid longest.</summary>
+/// <param name="Entry">Null if there is no permit. A permit that only the enterprise itself entered does not count.</param>
 /// <param name="SelfReported">The enterprise has entered a permit.</param>
 internal sealed record PermitFile(SourceEnterprise Firm, HeldEntry? Entry, bool SelfReported)
 {
@@ -12,7 +12,7 @@ internal sealed record PermitFile(SourceEnterprise Firm, HeldEntry? Entry, bool 
     public DateOnly? HeldSince { get; init; } = Entry?.From < DayOf(Entry, "issued") ? Entry?.From : DayOf(Entry, "issued");
     public DateOnly? ValidTo { get; } = DayOf(Entry, "valid_to");
 
-    /// <summary>A source that only has to register (排污登记) has no permit and none of its duties.</summary>
+    /// <summary>A source that only has to register (排污登记) has no permit and no permit obligations.</summary>
     public bool HasDuties => Level is "重点管理" or "简化管理" && Firm.State != EnterpriseState.Closed;
 
     public static DateOnly? DayOf(HeldEntry? entry, string field) =>

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Permits;
 
 /// <summary>Something about a source's permit on which notes are made.</summary>
-/// <param name="Subject">Tells it from the source's other items.</param>
+/// <param name="Subject">Distinguishes the item from the source's other items.</param>
 internal abstract record PermitItem(SourceEnterprise Firm, string Subject)
 {
     public string Id => $"{Firm.Id}~{Subject}";

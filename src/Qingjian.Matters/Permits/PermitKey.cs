@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Permits;
 
-/// <summary>Makes one short key of several texts. As the id of a row, it keeps two writers from adding the same thing twice.</summary>
+/// <summary>Makes one short key of several texts. As the id of a row, it keeps two writers from adding the same row twice.</summary>
 internal static class PermitKey
 {
     public static string Of(params IEnumerable<string> parts) =>

@@ -10,7 +10,7 @@ internal sealed class PermitLaw(IOptions<StorageOptions> storage)
     public LawTable<PermitChecks> Checks { get; } = new(storage.Value, "permit-checks");
 }
 
-/// <summary>What holds where the file of a source does not say what its permit asks.</summary>
+/// <summary>The default obligations, which apply if a source's file does not say what its permit requires.</summary>
 internal sealed record PermitDutyRules(
     int RemindDays,
     int RenewalRemindDays,
@@ -18,8 +18,9 @@ internal sealed record PermitDutyRules(
     IReadOnlyList<PermitDutyRules.Kind> Kinds
 )
 {
-    /// <param name="UsualFor">The classes of permit that usually ask for it.</param>
-    /// <param name="LeastHeldMonths">With the days: no report is due for a period in which the permit was held for less.</param>
+    /// <param name="UsualFor">The classes of permit that usually require this report.</param>
+    /// <param name="LeastHeldMonths">Together with the days, the minimum time for which the permit must have been held in a period for a report to be
+    /// due.</param>
     internal sealed record Report(string Name, int Months, int DueAfterDays, IReadOnlyList<string> UsualFor, int LeastHeldMonths, int LeastHeldDays);
 
     /// <param name="StandingDuty">What every holder has to do all the time.</param>
@@ -29,10 +30,10 @@ internal sealed record PermitDutyRules(
 }
 
 /// <summary>分类管理名录: the industries that need a permit.</summary>
-/// <param name="KeyUnits">When a key unit of any other industry needs one.</param>
+/// <param name="KeyUnits">When a key unit of any other industry needs a permit.</param>
 internal sealed record PermitClasses(string KeyUnits, IReadOnlyList<PermitClasses.Item> Items)
 {
-    /// <param name="Condition">Null where the whole industry needs one.</param>
+    /// <param name="Condition">Null if the whole industry needs a permit.</param>
     internal sealed record Item(int Number, IReadOnlyList<string> Industries, string? Condition = null);
 
     /// <summary>The item that names an industry most narrowly.</summary>
@@ -58,7 +59,7 @@ internal sealed record PermitClasses(string KeyUnits, IReadOnlyList<PermitClasse
 /// <summary>When a report differs from the measured totals, and what is asked on a visit.</summary>
 internal sealed record PermitChecks(decimal TolerancePercent, decimal LeastGapTonnes, decimal EnoughValidPercent, IReadOnlyList<PermitChecks.Item> Items)
 {
-    /// <param name="AskedFor">The things of the file for each of which it is asked. Their name takes the place of 〔〕.</param>
+    /// <param name="AskedFor">The entries of the permit file for each of which the question is asked. The entry's name takes the place of 〔〕.</param>
     internal sealed record Item(
         string AskedFor,
         string Group,

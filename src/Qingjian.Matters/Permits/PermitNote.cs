@@ -12,7 +12,8 @@ internal enum PermitNoteKind
     Clue,
 }
 
-/// <summary>What a person said or did about a due day or a question. These themselves are worked out from the file and are not stored.</summary>
+/// <summary>What a person said or did about a due day or a question. The due days and questions themselves are calculated from the file and are not
+/// stored.</summary>
 internal sealed class PermitNote : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }

@@ -31,7 +31,7 @@ internal sealed class PermitNotes(MattersDb db, ILookup<string, PermitNote> note
     /// <summary>Whether a source has any note.</summary>
     public bool AreAbout(string enterpriseId) => Noted.Contains(enterpriseId);
 
-    /// <summary>The days on which an officer found a duty done or missed, by source.</summary>
+    /// <summary>The days on which an officer found an obligation met or missed, by source.</summary>
     public ILookup<string, DateOnly> CheckedOn =>
         field ??= notes
             .SelectMany(same => same)

@@ -1,9 +1,9 @@
 namespace Qingjian.Matters.Permits;
 
-/// <summary>An enterprise's word that it has applied clears its own inbox. Only an officer's check clears that of the bureau.</summary>
+/// <summary>An enterprise's statement that it has applied for renewal clears its own inbox. Only an officer's check clears the bureau's inbox.</summary>
 internal sealed class PermitRenewals(MattersDb db) : IPermitRenewals
 {
-    /// <summary>The key of the duty is this, followed by the year.</summary>
+    /// <summary>The key of the obligation is this prefix, followed by the year.</summary>
     public const string Key = "renewal";
 
     public async Task<IReadOnlySet<(string EnterpriseId, int Year)>> Settled(CancellationToken ct)

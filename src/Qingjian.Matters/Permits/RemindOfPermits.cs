@@ -2,7 +2,7 @@ using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Matters.Permits;
 
-/// <summary>A due day of which the enterprise was told. It names no source, so that it keeps no import from being undone.</summary>
+/// <summary>A due day of which the enterprise was notified. It refers to no source, so it never prevents an import from being undone.</summary>
 internal sealed class PermitReminder : IDivisionScoped
 {
     public required string Id { get; init; }
@@ -10,7 +10,7 @@ internal sealed class PermitReminder : IDivisionScoped
     public DateOnly DueOn { get; init; }
 }
 
-/// <summary>Tells each enterprise once of what will soon be due. Nothing is sent about a day that has passed.</summary>
+/// <summary>Notifies each enterprise once of what will soon be due. Nothing is sent about a day that has passed.</summary>
 [Job("排污许可事项提醒")]
 internal sealed class RemindOfPermits(MattersDb db, PermitCalendar calendar) : QueuedJob("permit")
 {

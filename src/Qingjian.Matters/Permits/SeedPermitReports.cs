@@ -9,7 +9,7 @@ internal sealed class SeedPermitReports(MattersDb db, ISources sources, PermitFi
 
     public async Task Run(string file, CancellationToken ct)
     {
-        // The demo gives duties of their own to the cement works alone.
+        // In the demo only the cement works has obligations of its own.
         var stated = await files.Entries("permit-duty", null, ct);
         if (stated.Count == 0 || await db.Set<ReportedAmount>().AnyAsync(ct))
             return;

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Permits;
 
-/// <summary>The page of one source's permit. The enterprise reads its duties too, but not the comparison.</summary>
+/// <summary>The page of one source's permit. The enterprise reads its permit obligations too, but not the comparison.</summary>
 internal static class ShowPermit
 {
     internal sealed record Obligation(string Key, string Name, string Kind, string Origin, string Article, IReadOnlyList<ListPermitDues.Row> Dues);

@@ -2,7 +2,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Matters.Plans;
 
-/// <summary>Answers the public site.</summary>
+/// <summary>Supplies the approved plans to the public site.</summary>
 internal sealed class ApprovedPlans(MattersDb db) : IVisitPlans
 {
     public async Task<IReadOnlyList<VisitsOfCounty>> Of(int year, CancellationToken ct)

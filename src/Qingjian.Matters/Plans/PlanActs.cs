@@ -27,7 +27,7 @@ internal static class DraftPlan
     /// <param name="Sent">Visits for which officers are sent and have not reported back.</param>
     internal sealed record Progress(string Division, IReadOnlyList<int> Done, IReadOnlyList<int> Sent);
 
-    /// <summary>The same for a matter of the catalogue.</summary>
+    /// <summary>The progress for one matter of the catalogue.</summary>
     internal sealed record MatterProgress(string Code, IReadOnlyList<int> Done, IReadOnlyList<int> Sent);
 
     public static void Map(RouteGroupBuilder plans)
@@ -73,7 +73,7 @@ internal static class DraftPlan
                 : "general"
             )
         );
-        // Whoever stands on the positive list is checked off-site and takes no visit.
+        // Enterprises on the positive list are checked off site and get no visit.
         var shares = law.On(today)
             .Classes.Where(each => each.Code != "listed")
             .Select(each => each.For(db.Caller.DivisionCode).Shares(classes.ConvertAll(firms => firms[each.Code].Count()), inspectors))
@@ -179,7 +179,7 @@ internal sealed class ChangeLine(IDivisions divisions) : EntityAction<YearPlan, 
     }
 }
 
-/// <summary>更正 of a plan that is approved and public: by whoever may approve it, with a reason. The time line keeps the old numbers.</summary>
+/// <summary>更正 of a plan that is approved and public: by whoever may approve it, with a reason. The history keeps the old numbers.</summary>
 internal sealed class ReviseLine(ChangeLine change) : EntityAction<YearPlan, ReviseLine.Request>
 {
     internal sealed record Request(

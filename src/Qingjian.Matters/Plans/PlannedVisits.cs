@@ -4,8 +4,8 @@ using Qingjian.Matters.Inquiry.Tasks;
 namespace Qingjian.Matters.Plans;
 
 /// <summary>A plan with the visits of its year and area that count for it: those that follow no clue and no problem.</summary>
-/// <param name="Visits">Those that were made, by the day on which their officers reported back.</param>
-/// <param name="Sent">Those for which officers are sent and have not reported back, by their approved day.</param>
+/// <param name="Visits">The visits that were made, by the day on which their officers reported back.</param>
+/// <param name="Sent">The visits for which officers are dispatched and have not reported back, by their approved day.</param>
 internal sealed record PlannedVisits(YearPlan Plan, IReadOnlyList<PlannedVisits.Made> Visits, IReadOnlyList<PlannedVisits.Made> Sent)
 {
     internal sealed record Made(string Division, DateOnly On, IReadOnlyList<string> Matters, string? EnterpriseId);
@@ -28,10 +28,10 @@ internal sealed record PlannedVisits(YearPlan Plan, IReadOnlyList<PlannedVisits.
         return new(plan, done, sent);
     }
 
-    /// <summary>How many of those that were made meet a condition, in each of the four quarters.</summary>
+    /// <summary>Counts the completed visits that meet a condition, in each of the four quarters.</summary>
     public IReadOnlyList<int> DoneByQuarter(Func<Made, bool> meets) => ByQuarter(Visits, meets);
 
-    /// <summary>The same of those that are only sent.</summary>
+    /// <summary>Counts the visits that are only dispatched and meet a condition, in each of the four quarters.</summary>
     public IReadOnlyList<int> SentByQuarter(Func<Made, bool> meets) => ByQuarter(Sent, meets);
 
     private static List<int> ByQuarter(IReadOnlyList<Made> visits, Func<Made, bool> meets) =>

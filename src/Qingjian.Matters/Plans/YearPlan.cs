@@ -21,7 +21,8 @@ internal enum PlanState
 /// <param name="Quarters">Visits of the four quarters.</param>
 internal sealed record PlanLine(string Division, string Name, int Enterprises, IReadOnlyList<int> Quarters);
 
-/// <summary>年度现场检查计划: worked out from the registry and the ratios of the draws, approved by another person, held against the visits that are made.</summary>
+/// <summary>年度现场检查计划: calculated from the registry and the ratios of the draws, approved by another person, and compared with the visits that are
+/// made.</summary>
 internal sealed class YearPlan : IStateful<PlanState>
 {
     public required string Id { get; init; }
@@ -30,7 +31,7 @@ internal sealed class YearPlan : IStateful<PlanState>
     public IReadOnlyList<PlanLine> Lines { get; set; } = [];
     public IReadOnlyList<PlannedMatter> Matters { get; init; } = [];
 
-    /// <summary>The same visits by division of industry (two digits): each has the share of the matter that asks most of it.</summary>
+    /// <summary>The same visits by industry division (two digits). Each industry gets the share of the matter with the highest percentage for it.</summary>
     public IReadOnlyList<PlannedMatter> Industries { get; init; } = [];
     public required string MadeBy { get; init; }
     public required string MadeByName { get; init; }
@@ -50,13 +51,13 @@ internal sealed class YearPlan : IStateful<PlanState>
         );
 }
 
-/// <summary>What is planned of one matter of the catalogue.</summary>
+/// <summary>The visits planned for one matter of the catalogue.</summary>
 /// <param name="Body">Who is responsible.</param>
 /// <param name="Sources">Operating sources that it concerns.</param>
 /// <param name="Quarters">Visits of each quarter.</param>
 internal sealed record PlannedMatter(string Code, string Name, string Body, int Sources, IReadOnlyList<int> Quarters)
 {
-    /// <summary>Pure: the share of the sources, rounded up, and parted by the ratios of the quarters so that none is lost.</summary>
+    /// <summary>Pure: takes the matter's share of the sources, rounded up, and splits it by the ratios of the quarters so that no visit is lost.</summary>
     public static PlannedMatter Of(EnforcementMatter matter, int sources, IReadOnlyList<int> percents)
     {
         var year = (sources * matter.Percent + 99) / 100;

@@ -2,7 +2,8 @@ using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Matters.Recordings;
 
-/// <summary>Joins the parts of a recorder's file, opens it and lays it beside the record. Asked again, it answers the same and changes nothing.</summary>
+/// <summary>Joins the parts of a recorder's file, examines it and attaches it to the record. A repeated request returns the same answer and changes
+/// nothing.</summary>
 internal static class AddRecording
 {
     /// <param name="Sha256">Of the whole file, lower-case hexadecimal.</param>
@@ -19,7 +20,7 @@ internal static class AddRecording
     public static Task<Recording?> Same(MattersDb db, string record, string sha256, CancellationToken ct) =>
         db.Set<Recording>().AsNoTracking().FirstOrDefaultAsync(file => file.InspectionId == record && file.Sha256 == sha256 && file.WithdrawnFor == null, ct);
 
-    // Joining gigabytes may outlast the patience of a proxy: it is never cancelled, and whoever asks again finds it done.
+    // Joining gigabytes may take longer than a proxy's timeout, so it is never cancelled, and a repeated request finds it done.
     private static async Task<Outcome<Answer>> Handle(string id, Request request, MattersDb db, FileParts parts, FileStore files)
     {
         var ct = CancellationToken.None;

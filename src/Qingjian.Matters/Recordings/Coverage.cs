@@ -29,14 +29,14 @@ internal enum MismatchKind
     FarAway,
 }
 
-/// <summary>Something in which recordings and record do not agree.</summary>
+/// <summary>A disagreement between the recordings and the record.</summary>
 /// <param name="Sentence">Chinese.</param>
-/// <param name="From">Of a stretch that no file covers.</param>
+/// <param name="From">The start of a period that no file covers.</param>
 /// <param name="To">Its end.</param>
 internal sealed record Mismatch(MismatchKind Kind, string Sentence, DateTimeOffset? From = null, DateTimeOffset? To = null);
 
-/// <summary>All files of a visit together, held against its record. Pure.</summary>
-/// <param name="Percent">Of the visit that some file covers, rounded down; null while it has no end, or no film or sound has a start.</param>
+/// <summary>All files of a visit together, compared with its record. Pure.</summary>
+/// <param name="Percent">The share of the visit that some file covers, rounded down; null while the visit has no end, or no film or sound has a start.</param>
 internal sealed record Coverage(int? Percent, IReadOnlyList<Mismatch> Mismatches)
 {
     public static Coverage Of(Inspection record, IEnumerable<Recording> recordings, RecordingRule rule)

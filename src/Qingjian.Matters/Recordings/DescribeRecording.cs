@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Recordings;
 
-/// <summary>The officer types what the file does not say. What it says cannot be typed over; what is left out stays as it is.</summary>
+/// <summary>The officer enters the details that the file lacks. Details from the file cannot be overwritten, and omitted fields stay unchanged.</summary>
 internal static class DescribeRecording
 {
     internal sealed record Request(

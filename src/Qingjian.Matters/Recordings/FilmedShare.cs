@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Recordings;
 /// <summary>The share of sealed records that have a film of a body camera, for visits begun in some days: of the whole area, then by county.</summary>
 internal static class FilmedShare
 {
-    /// <param name="Percent">Filmed of sealed, to one decimal; null where no record was sealed.</param>
+    /// <param name="Percent">Filmed records as a share of sealed records, to one decimal; null if no record was sealed.</param>
     internal sealed record Row(string Name, decimal? Percent, Figure Sealed, Figure Filmed, Figure Explained, Figure Missing);
 
     public static void Map(RouteGroupBuilder recordings) => recordings.MapGet("/share", Handle).Requires(Permission.ReadClues).WithSummary("检查的全程摄录率");
@@ -26,7 +26,7 @@ internal static class FilmedShare
         var counts = new List<Count>();
         foreach (var state in Enum.GetValues<FilmingState>())
             counts.AddRange(await Counted(records.Where(db.Being(state)), state, ct));
-        // What the city holds itself is in the sum alone: its code would open the rows of all counties.
+        // Records of the city level itself appear only in the total, because the city's code would open the rows of all counties.
         var counties = counts
             .GroupBy(count => count.Division[..6])
             .Where(county => !county.Key.EndsWith("00", StringComparison.Ordinal) && county.Key.Length >= (division?.Length ?? 0))

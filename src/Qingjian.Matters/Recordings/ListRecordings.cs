@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Recordings;
 internal static class ListRecordings
 {
     /// <param name="Id">Of the record.</param>
-    /// <param name="Percent">Of the visit that the files cover.</param>
+    /// <param name="Percent">The share of the visit that the files cover.</param>
     /// <param name="Reason">The latest note of the officers.</param>
     internal sealed record Row(
         string Id,
@@ -74,7 +74,7 @@ internal static class ListRecordings
             var notes = (await db.Set<RecordingNote>().AsNoTracking().Where(note => ids.Contains(note.InspectionId)).ToListAsync(ct)).ToLookup(note =>
                 note.InspectionId
             );
-            // An export comes without the records' contents. Their positions are needed only beside a file that has one.
+            // An export is loaded without the records' contents. A record's position is needed only if one of its files has a position.
             var located = some.Where(record => record.Content is null && files[record.Id].Any(file => file.Longitude is not null))
                 .ToDictionary(record => record.Id);
             if (located.Keys.ToList() is [_, ..] wanted)

@@ -1,11 +1,11 @@
 namespace Qingjian.Matters.Recordings;
 
-/// <summary>What lies beside one record, and how it agrees with it.</summary>
+/// <summary>The recordings attached to one record, and how well they agree with it.</summary>
 internal static class ReadRecordings
 {
-    /// <param name="StartedAt">Of the visit, as the record says.</param>
+    /// <param name="StartedAt">The start of the visit, according to the record.</param>
     /// <param name="DueAt">When the files have to be stored; null while the visit has no end.</param>
-    /// <param name="Placed">Whether the record has coordinates to hold the files against.</param>
+    /// <param name="Placed">Whether the record has coordinates to compare the files with.</param>
     /// <param name="Document">Where the rule comes from.</param>
     /// <param name="Trust">text, second-hand or memory.</param>
     internal sealed record View(

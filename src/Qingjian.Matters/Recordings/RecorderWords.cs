@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Recordings;
 
-/// <summary>What a recorder says of start and device, within a file or in its name. Pure.</summary>
+/// <summary>Reads the start time and the device from a recorder's file or from its name. Pure.</summary>
 internal static partial class RecorderWords
 {
     private static readonly TimeSpan Near = TimeSpan.FromHours(1);
@@ -22,8 +22,8 @@ internal static partial class RecorderWords
         return null;
     }
 
-    /// <summary>The file's own time goes before that of its name. Many recorders write their clock where UTC belongs: such a time lies eight hours after the
-    /// name, or without one after the visit.</summary>
+    /// <summary>The file's own time takes precedence over the time in its name. Many recorders write their local clock where UTC belongs; such a time is eight
+    /// hours after the time in the name or, if the name has none, after the visit.</summary>
     public static (DateTimeOffset At, RecordingSource From)? StartOf(MediaFacts facts, string name, DateTimeOffset visitFrom, DateTimeOffset visitTo)
     {
         var (named, length) = (TimeIn(name), facts.Length ?? TimeSpan.Zero);
@@ -31,7 +31,7 @@ internal static partial class RecorderWords
             return named is { } alone ? (alone, RecordingSource.FileName) : null;
         var wall = made - BeijingTime.Offset;
         if (named is { } told)
-            // Others note the time when they close the file.
+            // Other recorders store the time at which they close the file.
             return Agree(wall, told) || Agree(wall - length, told) || (!Agree(made, told) && Agree(made - length, told))
                 ? (told, RecordingSource.FileName)
                 : (made, RecordingSource.Metadata);

@@ -21,7 +21,7 @@ internal enum RecordingForm
     Still,
 }
 
-/// <summary>Where a fact of a recording comes from.</summary>
+/// <summary>Where a detail of a recording comes from.</summary>
 internal enum RecordingSource
 {
     [Label("文件记载")]
@@ -38,7 +38,7 @@ internal enum RecordingSource
     Typed,
 }
 
-/// <summary>A file of a body camera or drone. It lies beside an inspection record and is no part of what was signed.</summary>
+/// <summary>A file from a body camera or drone. It is attached to an inspection record but is not part of what was signed.</summary>
 [TamperEvident("inspection", nameof(InspectionId))]
 internal sealed class Recording : IDivisionScoped, IVersioned, IHoldsFiles
 {
@@ -61,11 +61,11 @@ internal sealed class Recording : IDivisionScoped, IVersioned, IHoldsFiles
     /// <summary>Playing time; 0 of a still.</summary>
     public long Milliseconds { get; init; }
 
-    /// <summary>Null until the officer types it, where neither file nor name says it.</summary>
+    /// <summary>If neither the file nor its name gives the start, null until the officer enters it.</summary>
     public DateTimeOffset? StartedAt { get; set; }
     public RecordingSource? StartFrom { get; set; }
 
-    /// <summary>The time in the file's name, to be held against that within.</summary>
+    /// <summary>The time in the file's name, to be compared with the time inside the file.</summary>
     public DateTimeOffset? NamedAt { get; init; }
     public string? Device { get; set; }
     public RecordingSource? DeviceFrom { get; set; }
@@ -79,14 +79,14 @@ internal sealed class Recording : IDivisionScoped, IVersioned, IHoldsFiles
     public required string AddedByName { get; init; }
     public DateTimeOffset AddedAt { get; init; }
 
-    /// <summary>Why it does not belong here after all. It stays, and counts for nothing.</summary>
+    /// <summary>Why the file was withdrawn from this record. It stays stored but no longer counts.</summary>
     public string? WithdrawnFor { get; set; }
     public long Version { get; set; }
 
     public DateTimeOffset? EndedAt
     {
         get => StartedAt?.AddMilliseconds(Milliseconds);
-        // Kept in the row, so that the store can count by it.
+        // Stored in the row, so that database queries can count by it.
         private init => _ = value;
     }
 

@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Matters.Recordings;
 
-/// <summary>Recorder files go into the bundle of their record, withdrawn ones too. What was said of them stands among the record's own entries.</summary>
+/// <summary>Recorder files go into the bundle of their record, including withdrawn files. The notes on them are among the record's own entries.</summary>
 internal sealed class RecordingAnnex(MattersDb db) : IBesideRecord
 {
     public async Task<RecordAnnex> Of(Inspection record, CancellationToken ct) =>

@@ -2,7 +2,7 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Matters.Recordings;
 
-/// <summary>A sealed record lies before its two officers until it has a film of a body camera, or a reason why not.</summary>
+/// <summary>A sealed record stays in its two officers' inbox until it has a body camera film, or a reason why there is none.</summary>
 internal sealed class RecordingInbox(MattersDb db, RecordingLaw law) : IInboxSource
 {
     private const string Kind = "音像记录";

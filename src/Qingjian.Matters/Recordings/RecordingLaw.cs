@@ -11,7 +11,7 @@ internal sealed class RecordingLaw(IOptions<StorageOptions> storage)
 {
     private readonly LawTable<RecordingRule> rules = new(storage.Value, "recording-rules");
 
-    /// <summary>Visits before it are compared too, but nobody is asked for their files.</summary>
+    /// <summary>The time from which files are required. Earlier visits are compared too, but nobody is asked for their files.</summary>
     public DateTimeOffset Since => BeijingTime.StartOf(rules.On(DateOnly.MinValue).From);
 
     public LawVersion<RecordingRule> For(Inspection record) => rules.On(BeijingTime.DayOf(record.StartedAt));

@@ -16,10 +16,10 @@ internal enum FilmingState
     Missing,
 }
 
-/// <summary>Inspection records as this wing asks for them.</summary>
+/// <summary>Inspection records as this feature folder queries them.</summary>
 internal static class RecordsWithFiles
 {
-    /// <summary>Each record is under exactly one. Only a film of a body camera that is not withdrawn counts as filmed.</summary>
+    /// <summary>Each record is under exactly one tab. Only a body camera film that is not withdrawn counts as filmed.</summary>
     public static Tabs<Inspection> FilmingTabs(this MattersDb db) =>
         new()
         {
@@ -32,7 +32,7 @@ internal static class RecordsWithFiles
     {
         var films = db.Set<Recording>().Where(file => file.Kind == RecorderKind.BodyCamera && file.Form == RecordingForm.Film && file.WithdrawnFor == null);
         var notes = db.Set<RecordingNote>().AsQueryable();
-        // A film of another time is none of this visit.
+        // A film made at another time does not count for this visit.
         Expression<Func<Inspection, bool>> filmed = record =>
             films.Any(file =>
                 file.InspectionId == record.Id && (file.StartedAt == null || (file.StartedAt <= record.EndedAt && file.EndedAt >= record.StartedAt))
@@ -60,7 +60,7 @@ internal static class RecordsWithFiles
     public static Task<Inspection?> Record(this MattersDb db, string id, CancellationToken ct) =>
         db.Inspections.AsNoTracking().FirstOrDefaultAsync(record => record.Id == id, ct);
 
-    /// <summary>Why the caller can add nothing beside this record. That it is sealed is no reason.</summary>
+    /// <summary>Returns why the caller cannot attach anything to this record. A sealed record still accepts attachments.</summary>
     public static Refusal? NothingBeside(this Inspection record, Caller caller) =>
         record.State == InspectionState.Discarded ? record.Closed() : record.NotOfCrew(caller);
 }

@@ -9,7 +9,7 @@ internal static class SendRecordingPart
 
     /// <param name="PartSize">Bytes of every part but the last.</param>
     /// <param name="Have">Indexes, from 0, of the parts that need not be sent again.</param>
-    /// <param name="Added">The whole file lies beside this record already.</param>
+    /// <param name="Added">Whether the whole file is already attached to this record.</param>
     internal sealed record PartsHere(int PartSize, IReadOnlyList<int> Have, bool Added);
 
     public static Refusal Misnamed => Refusal.Of("recording-part", "分段上传的编号不对。请刷新页面，重新选择文件；单个文件最大 4 GB。");
@@ -20,7 +20,7 @@ internal static class SendRecordingPart
         beside.MapPut("/parts/{sha256}/{index:int}", Put).Requires(Permission.Inspect).WithSummary("上传音像文件的一个分片");
     }
 
-    /// <summary>Each officer's upload is his own; null for what is no digest.</summary>
+    /// <summary>The key of an upload, which is separate for each officer; null if the text is not a digest.</summary>
     public static string? UploadOf(string record, Caller caller, string sha256) =>
         sha256.Length == 64 && sha256.All(char.IsAsciiHexDigitLower)
             ? Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"recording {record} {caller.PersonId} {sha256}")))

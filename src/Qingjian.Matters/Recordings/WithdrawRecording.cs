@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Recordings;
 
-/// <summary>A file was laid beside the wrong record. It stays there, marked, and counts no more.</summary>
+/// <summary>Withdraws a file that was attached to the wrong record. It stays there, marked, and no longer counts.</summary>
 internal static class WithdrawRecording
 {
     internal sealed record Request(long Version, [FormField("理由")] string Reason);

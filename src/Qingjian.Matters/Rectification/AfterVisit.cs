@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Rectification;
 
-/// <summary>Whatever a visit finds wrong stands on the one list until it is in order; a 回头看 tells the closed problem how it is.</summary>
+/// <summary>Every problem that a visit finds goes on the single problem list until it is rectified. A 回头看 records its result on the closed problem.</summary>
 internal sealed partial class AfterVisit(MattersDb db, ListProblem list) : IAfterVisit
 {
     // The subject that the phone gives the photo of the two officers at the door. It shows no problem.
@@ -12,7 +12,7 @@ internal sealed partial class AfterVisit(MattersDb db, ListProblem list) : IAfte
     public async Task<Refusal?> After(FieldTask task, Visit visit, UnitOfWork work)
     {
         var before = task.ProblemId is { } again ? await db.Set<Problem>().FirstOrDefaultAsync(each => each.Id == again, work.Cancellation) : null;
-        // A problem that is rechecked while it is open stands on the list already.
+        // A problem that is rechecked while it is open is already on the list.
         if (visit.Found && task.MergedInto is null && before?.State is null or ProblemState.Closed or ProblemState.Withdrawn)
             await List(task, visit, work);
         return before is { State: ProblemState.Closed } ? await work.RunAction<Problem, EndLookBack, EndLookBack.Result>(before, new(visit.Found)) : null;
@@ -43,7 +43,7 @@ internal sealed partial class AfterVisit(MattersDb db, ListProblem list) : IAfte
         }
     }
 
-    /// <summary>Findings that are numbered stand on the list one by one, since each is mended by itself.</summary>
+    /// <summary>Numbered findings are listed one by one, because each is rectified separately.</summary>
     internal static IReadOnlyList<string> Each(string findings)
     {
         var parts = Numbered().Split(findings).Select(part => part.Trim()).Where(part => part.Length > 0).ToList();

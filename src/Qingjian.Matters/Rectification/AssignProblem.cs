@@ -1,6 +1,7 @@
 namespace Qingjian.Matters.Rectification;
 
-/// <summary>交办: who mends it, how, and by when. Without a unit or a demand each problem gets its own, so that many are handed out at once.</summary>
+/// <summary>交办: sets who rectifies the problem, how, and by when. If the unit or the demand is left out, each problem gets its own default, so that many can be
+/// assigned at once.</summary>
 [Issues("PROBLEM")]
 internal sealed class AssignProblem(IUnits units, IOfficers officers) : EntityAction<Problem, AssignProblem.Request>
 {

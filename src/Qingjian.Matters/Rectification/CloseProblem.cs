@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Rectification;
 
-/// <summary>销号 by somebody else than whoever mended it. Some are chosen to be looked at again.</summary>
+/// <summary>销号 by someone other than the person who rectified the problem. Some problems are chosen to be checked again.</summary>
 internal sealed class CloseProblem(ProblemLaw law) : EntityAction<Problem, CloseProblem.Request>
 {
     internal sealed record Request(long Version, [FormField("验收意见", MaxLength = 1000, Hint = "怎样核实的：到现场、看照片、查台账")] string Opinion) : IRequest;
@@ -21,7 +21,7 @@ internal sealed class CloseProblem(ProblemLaw law) : EntityAction<Problem, Close
     public static void Close(Problem entity, ProblemSteps steps, UnitOfWork work)
     {
         (entity.ClosedBy, entity.ClosedAt) = (work.Caller.Name, work.Now);
-        // What came back once is always looked at again.
+        // A problem that has recurred once is always checked again.
         if (entity.EnterpriseId is not null && (entity.RecurrenceOf is not null || steps.IsSampled(entity.Id)))
             entity.RecheckOn = work.Today.AddDays(steps.LookBackAfter);
     }

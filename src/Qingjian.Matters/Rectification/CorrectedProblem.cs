@@ -10,7 +10,7 @@ internal sealed class WithdrawProblem : EntityAction<Problem, EmptyRequest>
     }
 }
 
-/// <summary>A problem that was pressed because of a wrong unit or last day is simply being mended again.</summary>
+/// <summary>A problem that was escalated because of a wrong unit or deadline returns to ordinary rectification.</summary>
 internal sealed class RelieveProblem : EntityAction<Problem, EmptyRequest>
 {
     public override Task<Refusal?> Execute(Problem entity, EmptyRequest request, UnitOfWork work) => Task.FromResult<Refusal?>(null);

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Rectification;
 
-/// <summary>申请延期. The old last day holds until another person grants the new one; no step is proposed meanwhile.</summary>
+/// <summary>申请延期. The old deadline applies until another person grants the new one; no step is proposed meanwhile.</summary>
 internal class AskDelay : EntityAction<Problem, AskDelay.Request>
 {
     internal sealed record Request(
@@ -36,10 +36,10 @@ internal class AskDelay : EntityAction<Problem, AskDelay.Request>
     }
 }
 
-/// <summary>The same by the enterprise.</summary>
+/// <summary>申请延期 by the enterprise.</summary>
 internal sealed class PleadDelay : AskDelay;
 
-/// <summary>The decision on a request for more time, by whoever handed the problem out.</summary>
+/// <summary>The decision on a request for more time, by whoever assigned the problem.</summary>
 internal abstract class DecideDelay<TRequest> : EntityAction<Problem, TRequest>
 {
     public override Task<bool> IsOffered(Problem entity, UnitOfWork work) => Task.FromResult(entity.DelayUntil is not null);
@@ -56,7 +56,7 @@ internal abstract class DecideDelay<TRequest> : EntityAction<Problem, TRequest>
     public override Task<Refusal?> Guard(Problem entity, UnitOfWork work) => work.Check(Rules, (entity, work));
 }
 
-/// <summary>同意延期, with a notice to whoever mends it.</summary>
+/// <summary>同意延期, with a notice to whoever rectifies the problem.</summary>
 [Issues("PROBDELAY")]
 internal sealed class GrantDelay : DecideDelay<EmptyRequest>
 {

@@ -7,11 +7,12 @@ internal sealed class FollowOrder : EntityAction<Problem, FollowOrder.Ordered>
     /// <param name="CorrectedOn">Day of the re-inspection that found it corrected.</param>
     internal sealed record Ordered(string Number, string Demand, DateOnly MendBy, bool Revoked, DateOnly? CorrectedOn, string? ReinspectedBy)
     {
-        /// <summary>The problem still bears the terms of a revoked order, whose place this one has taken.</summary>
+        /// <summary>The problem still has the terms of a revoked order that this order replaces.</summary>
         public bool Replaces { get; init; }
     }
 
-    /// <summary>The state to which the order brings the problem; null where it stays. What a person has handed out, returned or closed stays so.</summary>
+    /// <summary>The state to which the order moves the problem; null if it stays. A problem that a person has assigned, returned or closed is left
+    /// unchanged.</summary>
     public static ProblemState? Next(Problem problem, Ordered order)
     {
         var follows = problem is { AssignedIn: null, MendedAt: null, Demand: not null };

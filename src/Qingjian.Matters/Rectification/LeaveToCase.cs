@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Rectification;
 
-/// <summary>A case takes the problem over, or gives it back. The enterprise reads the time line before it knows of any case, so no line names one.</summary>
+/// <summary>A case takes the problem over, or gives it back. The enterprise reads the history before it knows of any case, so no entry names a case.</summary>
 internal sealed class LeaveToCase : EntityAction<Problem, LeaveToCase.Whether>
 {
     internal sealed record Whether(bool Taken);
@@ -17,7 +17,7 @@ internal sealed class LeaveToCase : EntityAction<Problem, LeaveToCase.Whether>
 internal sealed class CloseWithCase(ProblemLaw law) : EntityAction<Problem, CloseWithCase.Ended>
 {
     /// <param name="Number">Of the case.</param>
-    /// <param name="Mending">What its re-inspection found; null where it had none.</param>
+    /// <param name="Mending">What the case's re-inspection found; null if there was none.</param>
     internal sealed record Ended(string Number, string? Mending);
 
     public override Task<Refusal?> Execute(Problem entity, Ended request, UnitOfWork work)

@@ -27,7 +27,7 @@ internal sealed class ListProblem(MattersDb db, IOfficers officers)
 
     public static void Map(RouteGroupBuilder problems) => problems.MapPost("/", Handle).Requires(Permission.CheckOrders).WithSummary("把问题列入清单");
 
-    /// <summary>The problem with its number; whoever asks lets it begin.</summary>
+    /// <summary>Builds the problem with its number; the caller starts its workflow.</summary>
     public async Task<Problem> Make(What what, CancellationToken ct)
     {
         var bureau = await officers.OrganisationFor(what.Division, OrganisationKind.Bureau, ct);

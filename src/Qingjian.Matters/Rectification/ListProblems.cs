@@ -39,13 +39,13 @@ internal static class ListProblems
         /// <summary>The step that is proposed and waits for a signature: 督办, 约谈 or 移交.</summary>
         public string? Proposal { get; init; }
 
-        /// <summary>The 整改要求 that it gets unless another is written; null once it is handed out.</summary>
+        /// <summary>The 整改要求 that the problem gets unless another is written; null once it is assigned.</summary>
         public string? DraftDemand { get; init; }
 
         /// <summary>Name of its county; in the list only.</summary>
         public string? County { get; init; }
 
-        // That officers will look again, and from which day, is a planned visit.
+        // A planned recheck and its day reveal a coming visit, so they are hidden from readers who do not head visits.
         public Row ShownTo(Caller reader) => Recurred is not null || reader.HeadsVisits ? this : this with { RecheckOn = null, RecheckTaskId = null };
     }
 

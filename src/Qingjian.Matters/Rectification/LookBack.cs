@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Rectification;
 
-/// <summary>回头看: a task that looks whether a closed problem has come back.</summary>
+/// <summary>回头看: creates a task that checks whether a closed problem has recurred.</summary>
 internal sealed class LookBack(ISources sources, MakeTask maker) : EntityAction<Problem, LookBack.Due>
 {
     internal sealed record Due;
@@ -23,7 +23,7 @@ internal sealed class LookBack(ISources sources, MakeTask maker) : EntityAction<
     }
 }
 
-/// <summary>The result that brought it was entered by mistake.</summary>
+/// <summary>Drops a problem because the result that created it was entered by mistake.</summary>
 internal sealed class DropProblem : EntityAction<Problem, ReasonRequest>
 {
     public override Task<Refusal?> Execute(Problem entity, ReasonRequest request, UnitOfWork work) => Task.FromResult<Refusal?>(null);

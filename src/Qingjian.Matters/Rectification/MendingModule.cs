@@ -5,7 +5,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Rectification;
 
-/// <summary>问题清单: whatever was found wrong, until it is in order.</summary>
+/// <summary>问题清单: every problem that was found, until it is rectified.</summary>
 internal static class MendingModule
 {
     public static IServiceCollection AddMending(this IServiceCollection services) =>

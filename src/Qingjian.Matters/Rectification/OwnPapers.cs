@@ -1,6 +1,7 @@
 namespace Qingjian.Matters.Rectification;
 
-/// <summary>The papers of a problem that are addressed to whoever is to mend it, for all who see the problem: its enterprise too.</summary>
+/// <summary>The papers of a problem that are addressed to whoever must rectify it. Everyone who can see the problem, including its enterprise, may read
+/// them.</summary>
 internal static class OwnPapers
 {
     // 移交 goes to another authority.

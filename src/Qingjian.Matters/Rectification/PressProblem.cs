@@ -2,7 +2,7 @@ using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Matters.Rectification;
 
-/// <summary>督办 of a problem that is late. The program only proposes it; whoever takes the act signs.</summary>
+/// <summary>督办 of a problem that is late. The program only proposes this; whoever takes the action signs.</summary>
 [Issues("PROBURGE")]
 internal sealed class UrgeProblem : EntityAction<Problem, UrgeProblem.Request>
 {
@@ -65,7 +65,8 @@ internal sealed class SummonProblem : EntityAction<Problem, SummonProblem.Reques
     }
 }
 
-/// <summary>发函移交 to the department that can have it mended, or that holds the unit to account. The letter tells only the steps that have a paper.</summary>
+/// <summary>发函移交 to the department that can have the problem rectified, or that holds the unit to account. The letter mentions only the steps that have a
+/// paper.</summary>
 [Issues("PROBMOVE")]
 internal sealed class HandOverProblem(MattersDb db, IUnits units) : EntityAction<Problem, HandOverProblem.Request>
 {
@@ -103,7 +104,7 @@ internal sealed class HandOverProblem(MattersDb db, IUnits units) : EntityAction
                     ],
                 correctsId: entity.State == ProblemState.HandedOver ? before.LastOrDefault(paper => paper.Code == "PROBMOVE")?.Id : null
             );
-        // One that was never handed out is the addressee's to mend.
+        // A problem that was never assigned becomes the addressee's to rectify.
         if (entity.Owner is null || entity.Owner == entity.HandedTo)
         {
             entity.HandTo(to, unit);
@@ -149,7 +150,7 @@ internal sealed class DeclineStep : EntityAction<Problem, ReasonRequest>
     }
 }
 
-/// <summary>Its unit came into the register after it was handed out: it goes to that unit's inbox.</summary>
+/// <summary>The responsible unit was added to the register after the problem was assigned, so the problem goes to that unit's inbox.</summary>
 internal sealed class RouteProblem : EntityAction<Problem, NamedUnit>
 {
     public override Task<Refusal?> Execute(Problem entity, NamedUnit request, UnitOfWork work)

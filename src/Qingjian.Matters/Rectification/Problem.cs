@@ -5,7 +5,7 @@ internal enum ProblemState
     [Label("待交办", Tone.Near)]
     Listed,
 
-    /// <summary>Somebody mends it.</summary>
+    /// <summary>The problem is being rectified.</summary>
     [Label("整改中", Tone.Blue)]
     Assigned,
 
@@ -56,7 +56,7 @@ internal enum ProblemSource
     Superior,
 }
 
-/// <summary>问题清单: one thing that is wrong, until another person than the one who mended it has seen it in order.</summary>
+/// <summary>问题清单: one deficiency, open until a person other than the one who rectified it has seen it in order.</summary>
 internal sealed class Problem : IStateful<ProblemState>, INumbered, IOfEnterprise, IShared, IWithdrawable
 {
     public required string Id { get; init; }
@@ -92,17 +92,17 @@ internal sealed class Problem : IStateful<ProblemState>, INumbered, IOfEnterpris
     /// <summary>Beijing day on which it was imported from the time before this program; null for one that began here.</summary>
     public DateOnly? ImportedOn { get; init; }
 
-    /// <summary>The task or campaign that brought it.</summary>
+    /// <summary>The task or campaign that found the problem.</summary>
     public string? TaskId { get; init; }
     public string? CampaignId { get; init; }
 
-    /// <summary>A case is about the same finding, and ends it.</summary>
+    /// <summary>Whether a case covers the same finding and will close the problem.</summary>
     public bool InCase { get; set; }
 
-    /// <summary>The closed problem that came back.</summary>
+    /// <summary>The closed problem of which this one is a recurrence.</summary>
     public string? RecurrenceOf { get; init; }
 
-    /// <summary>The unit that answers for the mending, and what it is to do.</summary>
+    /// <summary>The unit responsible for the rectification, and what it must do.</summary>
     [FormField("责任单位", Picker = Picker.Unit)]
     public string? Owner { get; set; }
 
@@ -128,16 +128,17 @@ internal sealed class Problem : IStateful<ProblemState>, INumbered, IOfEnterpris
     /// <summary>What the 回头看 found: true when it came back.</summary>
     public bool? Recurred { get; set; }
 
-    /// <summary>Division whose office reports the mending: that of the branch that got it, or the problem's own where an outside department did.</summary>
+    /// <summary>The division whose office reports the rectification: that of the assigned branch, or the problem's own if an outside department was
+    /// assigned.</summary>
     public string? FollowedIn { get; set; }
 
-    /// <summary>Division of whoever handed it out: he presses it, and grants more time.</summary>
+    /// <summary>The division of whoever assigned the problem, who also escalates it and grants more time.</summary>
     public string? AssignedIn { get; set; }
 
     /// <summary>The branch of another county that it was handed to.</summary>
     public string Guests { get; set; } = "";
 
-    /// <summary>State and last day for which the next step was proposed; with any other the proposal has lapsed.</summary>
+    /// <summary>The state and last day for which the next step was proposed; if either changes, the proposal lapses.</summary>
     public ProblemState? ProposedIn { get; set; }
     public DateOnly? ProposedFor { get; set; }
 
@@ -158,7 +159,7 @@ internal sealed class Problem : IStateful<ProblemState>, INumbered, IOfEnterpris
     public ProblemState State { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Names who answers for it, which decides in whose inbox it lies.</summary>
+    /// <summary>Sets the responsible unit, which decides whose inbox the problem appears in.</summary>
     /// <param name="owner">As it was given.</param>
     /// <param name="unit">The unit of the register that this means; null for an enterprise, and for a name that is in no register.</param>
     public void HandTo(string owner, NamedUnit? unit)
@@ -185,16 +186,16 @@ internal sealed class Problem : IStateful<ProblemState>, INumbered, IOfEnterpris
             _ => null,
         };
 
-    /// <summary>Nobody has handed it out or sent it back, so a case about the same finding may take it over.</summary>
+    /// <summary>Whether a case about the same finding may take the problem over: nobody has assigned it or sent it back.</summary>
     public bool MayFollowCase() =>
         AssignedIn is null && (State is ProblemState.Listed or ProblemState.Mended || (State == ProblemState.Assigned && MendedAt is null));
 
-    /// <summary>Its case is the bureau's to-do for it.</summary>
+    /// <summary>Whether the bureau handles the problem through its case.</summary>
     public bool FollowsCase() => InCase && MayFollowCase();
 
     private DateTimeOffset? LastInstant() => MendBy is { } day ? BeijingTime.EndOf(day) : null;
 
-    // They come before the mending: a head fits that turn too, and an inbox shows the first that fits.
+    // The decisions come before the rectification: a head matches that inbox entry too, and an inbox shows the first entry that matches.
     private IEnumerable<InboxEntry> Decisions()
     {
         if (DelayUntil is not null)
@@ -224,7 +225,7 @@ internal sealed class Problem : IStateful<ProblemState>, INumbered, IOfEnterpris
             $"/problems/{Id}",
             State switch
             {
-                // An enterprise still reports its own mending, and may ask for more time.
+                // An enterprise still reports its own rectification, and may ask for more time.
                 _ when FollowsCase() && (State != ProblemState.Assigned || EnterpriseId is null) => [],
                 ProblemState.Listed => [new InboxEntry("交办", ListedAt) { Permission = Permission.TriageClues }],
                 ProblemState.Assigned or ProblemState.Urged or ProblemState.Summoned or ProblemState.HandedOver =>

@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Matters.Rectification;
 
-/// <summary>Tells who has a problem that is not closed, or a confirmed violation on which nothing is decided, however old it is.</summary>
+/// <summary>Reports which enterprises have a problem that is not closed, or a confirmed violation on which nothing is decided, however old it is.</summary>
 internal sealed class ProblemConduct(MattersDb db) : IConduct
 {
     public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)

@@ -22,7 +22,8 @@ internal static class ProblemPapers
         return $"针对“{head}”{(whole ? "的" : "等所列全部")}问题，按期完成整改，并提交整改前后的照片。";
     }
 
-    /// <summary>What has been done about it, in sentences. A step without its paper is not told, and a notice of a talk is not told as a talk.</summary>
+    /// <summary>Describes in sentences what has been done about the problem. A step without its paper is not mentioned, and a notice of a talk is not described
+    /// as a talk.</summary>
     public static IEnumerable<string> Recorded(Problem problem, IReadOnlyList<PaperLink> papers, DateOnly today)
     {
         var steps = papers.Where(paper => Steps.ContainsKey(paper.Code)).OrderBy(paper => paper.PrintedOn).ToList();

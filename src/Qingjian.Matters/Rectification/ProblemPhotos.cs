@@ -1,6 +1,7 @@
 namespace Qingjian.Matters.Rectification;
 
-/// <summary>Pictures before and after, for office and enterprise alike, whoever of them took them: whoever mends has to see what was wrong.</summary>
+/// <summary>Serves the before and after pictures to office and enterprise alike, whichever of them took the pictures, because whoever rectifies the problem
+/// must see what was wrong.</summary>
 internal static class ProblemPhotos
 {
     public static void Map(RouteGroupBuilder problems) => problems.MapGet("/{id}/photos/{file}", Open).Requires(Permission.ReadOrders).WithSummary("下载问题的照片");

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Rectification;
 
-/// <summary>What a problem has to meet, whether it is typed in, imported or corrected; and the rules that several of its acts share.</summary>
+/// <summary>What a problem has to meet, whether it is typed in, imported or corrected; and the rules that several of its actions share.</summary>
 internal sealed class ProblemRules(MattersDb db, IDivisions divisions)
 {
     /// <param name="Target">Null for a registered enterprise, whose file gives name and division.</param>

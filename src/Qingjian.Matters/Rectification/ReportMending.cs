@@ -20,5 +20,5 @@ internal class ReportMending(FileStore files) : EntityAction<Problem, ReportMend
     }
 }
 
-/// <summary>The same by the enterprise.</summary>
+/// <summary>提交整改 by the enterprise.</summary>
 internal sealed class AnswerProblem(FileStore files) : ReportMending(files);

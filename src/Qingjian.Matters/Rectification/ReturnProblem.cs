@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Rectification;
 
-/// <summary>退回整改. What is left may get its own demand and last day. Without them the old ones hold, so that a poor report gains no time.</summary>
+/// <summary>退回整改. The remaining work may get a new demand and last day. Otherwise the old ones apply, so that a poor report gains no time.</summary>
 internal sealed class ReturnProblem : EntityAction<Problem, ReturnProblem.Request>
 {
     internal sealed record Request(

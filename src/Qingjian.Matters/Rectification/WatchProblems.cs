@@ -28,7 +28,8 @@ internal sealed class WatchProblems(MattersDb db, Workflow<Problem> workflow, Pr
             book.Find(problem.Owner, problem.Division) is { } unit && problem.FollowerOf(unit) != problem.FollowedIn ? unit : null;
     }
 
-    // A step that was signed late still gets its days to work. What was late before its import may have been pressed elsewhere.
+    // A step that was signed late still gets its days to take effect. A problem that was overdue before its import is skipped, because it may have been
+    // escalated elsewhere.
     private static bool IsDue(Problem problem, ProblemSteps steps, DateOnly today)
     {
         var (after, pause) = problem.State switch

@@ -2,19 +2,20 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Samples;
 
-/// <summary>Each sample of a record begins its life with the seal. Nothing about a sample stops the seal: the party has signed by then.</summary>
+/// <summary>Each sample of an inspection record enters its state machine when the record is sealed. Nothing about a sample prevents the sealing: the party has
+/// signed by then.</summary>
 internal sealed class AfterVisit(MattersDb db) : IAfterVisit
 {
     public async Task<Refusal?> After(FieldTask task, Visit visit, UnitOfWork work)
     {
         if (task.MergedInto is not null || task.InspectionId is not { } id)
             return null;
-        // It may begin with this very commit.
+        // The record may be created in this same commit.
         var record = (await db.Inspections.FindAsync([id], work.Cancellation))!;
         if (record.Content.Samples is not { Count: > 0 } taken || await db.Set<FieldSample>().AnyAsync(each => each.InspectionId == id, work.Cancellation))
             return null;
         var codes = taken.Select(each => BottleCode.Of(each.Bottle)).ToList();
-        // Counties share laboratories, so a code counts as used wherever it was.
+        // Counties share laboratories, so a code counts as used in whichever area it was used.
         var known = await db.Set<FieldSample>().IgnoreQueryFilters().Select(each => each.Bottle).Where(code => codes.Contains(code)).ToListAsync(work.Cancellation);
         var officers = string.Join("、", record.Crew.Select(member => member.Name));
         foreach (var (each, code) in taken.Zip(codes))

@@ -4,7 +4,8 @@ internal static class BottleCode
 {
     private const string OnLabel = "QJ:B:";
 
-    /// <summary>The code as it is kept, whether a scanner typed the whole label or a person its letters: half width, capitals, no blanks or hyphens.</summary>
+    /// <summary>Normalises a code for storage, whether a scanner entered the whole label or a person typed its letters: half width, capitals, no spaces or
+    /// hyphens.</summary>
     public static string Of(string? typed)
     {
         var code = CodeText.Normalise(typed, out _);

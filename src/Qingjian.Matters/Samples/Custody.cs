@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Samples;
 /// <summary>The bottle changed hands.</summary>
 /// <param name="Key">Made by the phone that sent it, so that it counts once; null from the office.</param>
 /// <param name="At">When it happened, as whoever entered it says.</param>
-/// <param name="EnteredAt">When the house learnt of it.</param>
+/// <param name="EnteredAt">When the handover was entered in the program.</param>
 internal sealed record SampleHandover(string? Key, string To, DateTimeOffset At, string Note, string EnteredBy, DateTimeOffset EnteredAt);
 
 internal enum SealFound
@@ -15,12 +15,12 @@ internal enum SealFound
     Broken,
 }
 
-/// <param name="By">Who took it there.</param>
+/// <param name="By">The person who received the sample at the laboratory.</param>
 internal sealed record LaboratoryReceipt(string Laboratory, string By, DateTimeOffset At, SealFound Seal, string Note);
 
 internal sealed record SampleReport(string Number, DateOnly Day, string Result, IReadOnlyList<SampleFile> Files, DateTimeOffset EnteredAt);
 
-/// <param name="ReportNumber">The report whose result was told.</param>
+/// <param name="ReportNumber">The report whose result was notified.</param>
 internal sealed record ResultTold(string ReportNumber, string To, DateOnly Day, string How, IReadOnlyList<SampleFile> Files);
 
 internal sealed record SampleFile(string Id, string Name, string Sha256)

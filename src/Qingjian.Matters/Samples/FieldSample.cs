@@ -25,7 +25,7 @@ internal enum FieldSampleState
 [TamperEvident("field-sample", nameof(Id))]
 internal sealed class FieldSample : IStateful<FieldSampleState>, IHoldsFiles
 {
-    /// <summary>The law gives no time for telling a result; after this long the house puts it before the head of enforcement too.</summary>
+    /// <summary>The law sets no time limit for notifying a result; after this long the program puts the sample before the head of enforcement too.</summary>
     private static readonly TimeSpan UntoldTooLong = TimeSpan.FromDays(7);
 
     public required string Id { get; init; }
@@ -40,7 +40,7 @@ internal sealed class FieldSample : IStateful<FieldSampleState>, IHoldsFiles
     /// <summary>As <see cref="BottleCode.Of"/> reads it.</summary>
     public required string Bottle { get; init; }
 
-    /// <summary>Another sample bore this code when the record was sealed.</summary>
+    /// <summary>Whether another sample had this code when the record was sealed.</summary>
     public bool Reused { get; init; }
     public required string Seal { get; init; }
     public required string Point { get; init; }
@@ -51,14 +51,14 @@ internal sealed class FieldSample : IStateful<FieldSampleState>, IHoldsFiles
     public required string TakenBy { get; init; }
     public required IReadOnlyList<string> OfficerIds { get; init; }
 
-    /// <summary>Who has the bottle, by all that is known.</summary>
+    /// <summary>Who has the bottle, according to the latest entries.</summary>
     public required string Holder { get; set; }
 
     /// <summary>In the order in which they happened, which need not be that in which they were entered.</summary>
     public IReadOnlyList<SampleHandover> Handovers { get; set; } = [];
     public LaboratoryReceipt? Receipt { get; set; }
 
-    /// <summary>The last one holds; those before it were corrected.</summary>
+    /// <summary>The last report is the valid one; the earlier ones were corrected.</summary>
     public IReadOnlyList<SampleReport> Reports { get; set; } = [];
     public IReadOnlyList<ResultTold> Notices { get; set; } = [];
     public FieldSampleState State { get; set; }

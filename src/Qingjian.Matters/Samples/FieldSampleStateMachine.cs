@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Samples;
 
 internal static class FieldSampleStateMachine
 {
-    // A sample with a result cannot be made void: that would be a way round telling it.
+    // A sample with a result cannot be voided, because that would be a way to avoid notifying the result.
     public static readonly StateMachine<FieldSample, FieldSampleState> Table = new StateMachine<FieldSample, FieldSampleState>("field-sample", "样品")
         .UserAction<ReceiveSample, ReceiveSample.Request>("receive", "实验室接收", Permission.HandleTasks, From(Taken, HandedOver).To(Received))
         .UserAction<HandOverSample, HandOverSample.Request>("hand-over", "交接", Permission.HandleTasks, From(Taken, HandedOver).To(HandedOver))

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Samples;
 
-/// <summary>A handover that a phone kept while it had no network. It knows the bottle alone, may come twice, before the record or after the
-/// laboratory's receipt.</summary>
+/// <summary>A handover that a phone stored while offline. It identifies only the bottle, and may arrive twice, before the record or after the laboratory's
+/// receipt.</summary>
 internal sealed class HandOverFromPhone : EntityAction<FieldSample, SampleHandover>
 {
     /// <param name="Key">The same for each try of one handover.</param>
@@ -23,7 +23,7 @@ internal sealed class HandOverFromPhone : EntityAction<FieldSample, SampleHandov
         var bearers = await db.Set<FieldSample>().Where(sample => sample.Bottle == code).OrderByDescending(sample => sample.TakenAt).ToListAsync(ct);
         if (bearers.Exists(sample => sample.Handovers.Any(handover => handover.Key == request.Key)))
             return null;
-        // A code may have been used before: meant is the bottle that was on its way at that time, a void one last.
+        // A code may have been used before. The match is the bottle that was in transit at that time; a void sample is chosen last.
         var meant = bearers
             .Where(sample => !request.At.Precedes(sample.TakenAt) && sample.Receipt?.At.Precedes(request.At) != true)
             .MinBy(sample => sample.State == FieldSampleState.Void);

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Samples;
 /// <summary>Samples as a list, by the code on a bottle, and their files.</summary>
 internal static class ListSamples
 {
-    /// <summary>More samples than this under one code: the code says nothing any more, and the latest are enough.</summary>
+    /// <summary>With more samples than this under one code, the code no longer identifies anything, and the latest are enough.</summary>
     private const int MaxOfOneBottle = 20;
 
     internal sealed record Row(
@@ -51,7 +51,7 @@ internal static class ListSamples
     private static string Doubts(Row row) =>
         string.Join("、", new[] { row.Reused ? "瓶号重复" : null, row.Receipt?.Seal == SealFound.Broken ? "封条破损或不符" : null }.OfType<string>());
 
-    /// <summary>The samples that bear a code, the latest first.</summary>
+    /// <summary>Lists the samples that have a code, the latest first.</summary>
     private static async Task<Ok<List<Row>>> OfBottle(string? code, MattersDb db, CancellationToken ct)
     {
         var bottle = BottleCode.Of(code);

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Samples;
 
-/// <summary>实验室接收: the end of the bottle's way, with what its seal looked like.</summary>
+/// <summary>实验室接收: the laboratory receives the bottle and records the condition of its seal.</summary>
 internal sealed class ReceiveSample : EntityAction<FieldSample, ReceiveSample.Request>
 {
     internal sealed record Request(

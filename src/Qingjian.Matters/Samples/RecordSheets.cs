@@ -4,8 +4,8 @@ using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Matters.Samples;
 
-/// <summary>A paper that is set from a sealed record or one of its samples.</summary>
-/// <param name="Name">Tells it from the others of its record.</param>
+/// <summary>A paper that is generated from a sealed record or one of its samples.</summary>
+/// <param name="Name">Distinguishes the sheet from the others of its record.</param>
 /// <param name="By">责任者.</param>
 /// <param name="Files">The report that it covers.</param>
 internal sealed record RecordSheet(string Name, PaperContent Content, string By, DateOnly Day, IReadOnlyList<SampleFile> Files);
@@ -16,7 +16,7 @@ internal interface IRecordSketches
     Task<IReadOnlyList<RecordSheet>> Of(Inspection record, string agency, CancellationToken ct);
 }
 
-/// <summary>What a sealed record brings besides itself: a record of each interview, of each sample, and a cover for each report of the laboratory.</summary>
+/// <summary>The further papers of a sealed record: a record of each interview and of each sample, and a cover for each laboratory report.</summary>
 [Issues("DOC05", "DOC06", "DOC07")]
 internal sealed class RecordSheets(MattersDb db, IAgencies agencies, PublicSite site, IRecordSketches sketches)
 {
@@ -58,7 +58,7 @@ internal sealed class RecordSheets(MattersDb db, IAgencies agencies, PublicSite 
         return sheets;
     }
 
-    /// <summary>What was sealed with the record bears its check code; a report came later.</summary>
+    /// <summary>A sheet that was sealed with the record carries the record's check code; a report does not, because it came later.</summary>
     public byte[] Docx(Inspection record, RecordSheet sheet) =>
         PaperWriter.Write(
             sheet.Content,

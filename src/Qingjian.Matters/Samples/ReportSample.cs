@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Samples;
 
-/// <summary>登记结果 with the laboratory's report. A corrected result is a further report, and has to be told again.</summary>
+/// <summary>登记结果 with the laboratory's report. A corrected result is a further report, and the party must be notified again.</summary>
 internal sealed class ReportSample(FileStore files) : EntityAction<FieldSample, ReportSample.Request>
 {
     internal sealed record Request(

@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Matters.Samples;
 
-/// <summary>采样记录 (DOC06) and the cover of a laboratory's report (DOC07). What the house does not know is left to be written by hand.</summary>
+/// <summary>采样记录 (DOC06) and the cover of a laboratory's report (DOC07). What the program does not know is left to be written by hand.</summary>
 internal static class SamplePapers
 {
     private const string ByHand = "（手写）",

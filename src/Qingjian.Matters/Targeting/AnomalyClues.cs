@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Matters.Targeting;
 
-/// <summary>Tells the morning list which of its matters were closed or opened again by way of their clues.</summary>
+/// <summary>Reports to the morning list which of its matters were closed or reopened through their clues.</summary>
 internal sealed class AnomalyClues(MattersDb db) : IAnomalyClues
 {
     public async Task<IReadOnlyList<string>> MadeOfHits(DateTimeOffset since, CancellationToken ct) =>

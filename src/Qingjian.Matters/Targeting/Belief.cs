@@ -1,16 +1,16 @@
 namespace Qingjian.Matters.Targeting;
 
-/// <summary>What is believed of a find rate: a Beta distribution, by its mean and as how many visits that counts.</summary>
+/// <summary>An estimate of a find rate: a Beta distribution, given by its mean and the number of visits that it is equivalent to.</summary>
 internal readonly record struct Belief(double Mean, double Visits)
 {
     public double Variance => Mean * (1 - Mean) / (Visits + 1);
 
-    /// <summary>After further visits, of which some found something.</summary>
+    /// <summary>Updates the estimate with further visits, some of which found something.</summary>
     public Belief After(double found, double visits) => new((Mean * Visits + found) / (Visits + visits), Visits + visits);
 
-    /// <summary>That this or an independent hit finds something. A hit adds only what it finds beyond a visit for no reason.</summary>
+    /// <summary>The chance that either this estimate or an independent hit finds something. A hit adds only what it finds beyond a routine visit.</summary>
     /// <param name="hit">Find rate behind the hit.</param>
-    /// <param name="routine">Find rate of routine checks, less than that.</param>
+    /// <param name="routine">The find rate of routine checks, which is lower than the hit's.</param>
     public Belief Or(Belief hit, double routine)
     {
         var (miss, missSpread) = ((1 - hit.Mean) / (1 - routine), hit.Variance / Math.Pow(1 - routine, 2));

@@ -3,13 +3,13 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Matters.Targeting;
 
-/// <summary>转为线索: a person holds one hit to be worth a visit, whatever the combined score says.</summary>
+/// <summary>转为线索: a person judges one hit to be worth a visit, whatever the combined score says.</summary>
 internal static class ClueFromHit
 {
     internal sealed record Request([FormField("理由", MaxLength = 1000, Hint = "看了什么，为什么值得到现场核查")] string Reason);
 
-    /// <param name="Clues">Those that the hit stands behind, the latest first.</param>
-    /// <param name="Blocked">Why no clue can be made of it now; null when one can.</param>
+    /// <param name="Clues">The clues based on the hit, the latest first.</param>
+    /// <param name="Blocked">Why no clue can be made from the hit now; null if one can.</param>
     internal sealed record OfHit(IReadOnlyList<ModelClue> Clues, string? Blocked);
 
     public static async Task<Outcome<OfHit>> Read(string id, MattersDb db, IModelHits hits, ModelClues clues, CancellationToken ct)
@@ -50,7 +50,7 @@ internal static class ClueFromHit
             },
             ct
         );
-        // Taking its number has waited for whoever made a clue at the same moment.
+        // Taking the clue's number waited for any concurrent creation of a clue, so the check is repeated.
         if (Guard(hit, await CluesOf(hit, db, clues, ct)) is { } meanwhile)
         {
             await db.DiscardChanges();
@@ -65,7 +65,7 @@ internal static class ClueFromHit
 
     private static Refusal? Guard(ToldHit hit, List<ModelClue> known) =>
         known.Find(clue => clue.Verdict is ModelVerdict.Pending) is { } open ? Refusal.Of("hit-in-clue", $"这项发现已在{open.Number}中，请在该线索中办理。")
-        // A second clue would count the same visit's find twice. A hit that has gone on since is news again.
+        // A second clue would count the same visit's find twice. A hit that has continued since then may become a clue again.
         : known.Find(clue => clue.Found is not null && clue.RegisteredAt >= hit.Hit.To) is { } seen
             ? Refusal.Of("hit-answered", $"这项发现已在{seen.Number}中到现场核查过。有新的情况，请另行登记线索。")
         : hit.Counts ? null

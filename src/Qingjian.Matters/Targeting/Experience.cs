@@ -7,12 +7,12 @@ namespace Qingjian.Matters.Targeting;
 /// <param name="Routine">Nothing pointed at the enterprise, so it shows what is found anywhere.</param>
 internal sealed record PastVisit(string EnterpriseId, string Industry, DateTimeOffset At, bool Found, bool Routine);
 
-/// <summary>Why an enterprise stands where it does.</summary>
+/// <summary>A reason for an enterprise's place in the ranking.</summary>
 /// <param name="Say">Chinese, with numbers.</param>
-/// <param name="Path">Console address of what it speaks of.</param>
+/// <param name="Path">The console address of the data that the reason refers to.</param>
 internal sealed record TargetReason(string Say, string Path);
 
-/// <summary>What visits have taught: of the area, of each industry and enterprise, and of each model.</summary>
+/// <summary>The find rates learnt from past visits: for the area, for each industry and enterprise, and for each model.</summary>
 internal sealed class Experience
 {
     private readonly TargetingRule rule;
@@ -22,7 +22,7 @@ internal sealed class Experience
     private readonly Dictionary<string, (double Found, double Visits)> ofModels = [];
 
     /// <param name="rule">The settings.</param>
-    /// <param name="visits">Of the days that teach.</param>
+    /// <param name="visits">The visits of the learning period.</param>
     /// <param name="answers">The hits that led to a visit, and whether it found something.</param>
     public Experience(TargetingRule rule, IReadOnlyList<PastVisit> visits, IEnumerable<(IReadOnlyList<HitBehind> Hits, bool Found)> answers)
     {
@@ -43,7 +43,7 @@ internal sealed class Experience
         }
     }
 
-    /// <summary>Of each model the hit that weighs most; none that weighs nothing.</summary>
+    /// <summary>Selects the heaviest hit of each model, leaving out hits with no weight.</summary>
     public static List<HitBehind> Gravest(IEnumerable<HitBehind> hits) =>
         [.. hits.Where(hit => hit.Part > 0).OrderByDescending(hit => hit.Part).DistinctBy(hit => hit.Code)];
 
@@ -54,7 +54,7 @@ internal sealed class Experience
     /// <param name="firm">Id of the enterprise.</param>
     /// <param name="industry">Two digits.</param>
     /// <param name="open">Its hits that no visit has answered, one of each model.</param>
-    /// <param name="since">First day that teaches.</param>
+    /// <param name="since">The first day of the learning period.</param>
     public (FindChance Chance, List<TargetReason> Reasons) Of(string firm, string industry, IEnumerable<HitBehind> open, DateOnly since)
     {
         var (own, all) = (ofFirms[firm].ToList(), ofIndustries.GetValueOrDefault(industry));

@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Targeting;
 
-/// <summary>生成检查名单. The lot comes first and falls on all who may be visited alike, so what it finds is a fair measure for the ranking.</summary>
+/// <summary>生成检查名单. The random draw comes first and treats all eligible enterprises alike, so its findings are a fair benchmark for the ranking.</summary>
 internal static class MakeTargetList
 {
     private const int Min = 2,
@@ -29,7 +29,7 @@ internal static class MakeTargetList
             return Refusal.OfField("target-size", "size", $"一份名单应有{Min}至{Max}家，请改正。");
         if (divisions.Find(division) is null || !DivisionScope.Prefix(division).StartsWith(db.Caller.Division, StringComparison.Ordinal))
             return Refusal.Of("target-area", "请在页面上方选择本岗位管辖范围内的地区。");
-        // Nobody draws again and again until he likes the lot: the list before has to be voided, with a reason that stays.
+        // Nobody may redraw until the result suits them: the previous list must first be voided, with a reason that stays on record.
         if (await db.Set<TargetList>().FirstOrDefaultAsync(each => each.Division == division && each.State == TargetListState.Made, ct) is { } open)
             return Refusal.Of("target-list-open", $"{open.Number}还没有下达。请先下达或者作废，再生成下一份。");
         if ((await rank.In(division, ct)).FindAll(target => target.Hold is null) is not { Count: > 0 } free)

@@ -3,8 +3,8 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Matters.Targeting;
 
-/// <summary>The clues of models by the day of their registration. A clue counts for each model that carried it; a slight hit beside
-/// a grave one earns nothing by it.</summary>
+/// <summary>The clues of models by the day of their registration. A clue counts for each model that contributed substantially; a slight hit beside a grave one
+/// gets no credit.</summary>
 internal sealed class ModelClueSet(IModelClues clues) : IDataset
 {
     private static readonly Member Unrecorded = new("", "未记录模型");

@@ -19,7 +19,7 @@ internal sealed class ModelClues(MattersDb db, IModelHits hits, TargetingLaw law
     public async Task<IReadOnlyList<ModelClue>> Of(ListQuery slice, CancellationToken ct) =>
         await Among(db.Clues.InDivision(slice.Division).Between(slice, clue => clue.RegisteredAt), ct);
 
-    /// <summary>Those of some clues that models gave, the latest first.</summary>
+    /// <summary>Loads those of the given clues that models raised, the latest first.</summary>
     public async Task<List<ModelClue>> Among(IQueryable<Clue> clues, CancellationToken ct)
     {
         var rows = await clues
@@ -77,7 +77,7 @@ internal sealed class ModelClues(MattersDb db, IModelHits hits, TargetingLaw law
                 .OrderByDescending(hit => hit.Part),
         ];
 
-    // A violation that is not filed, or is another authority's, was found all the same.
+    // A violation that is not filed, or that belongs to another authority, still counts as found.
     private static ModelVerdict VerdictOf(ClueState state, bool? found) =>
         (state, found) switch
         {

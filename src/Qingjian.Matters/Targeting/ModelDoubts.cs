@@ -4,7 +4,8 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Targeting;
 
-/// <summary>The clues that models raised on a source and nobody has looked into, and its hits since the last visit that are behind none of them.</summary>
+/// <summary>The clues that models raised on a source and that nobody has investigated, and the source's hits since the last visit that belong to none of those
+/// clues.</summary>
 internal sealed class ModelDoubts(MattersDb db, IModelHits hits, ModelClues models) : ISourceDoubts
 {
     public async Task<IReadOnlyList<SourceDoubt>> Of(string enterpriseId, CancellationToken ct)

@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Targeting;
 
 /// <summary>An enterprise in the order of what a visit is expected to find.</summary>
 /// <param name="Place">From 1.</param>
-/// <param name="Hits">What no visit has answered yet, one of each model.</param>
+/// <param name="Hits">The hits that no visit has answered yet, one for each model.</param>
 /// <param name="Hold">Why no visit is planned now; null when one can be.</param>
 internal sealed record RankedTarget(
     int Place,
@@ -19,7 +19,7 @@ internal sealed record RankedTarget(
 /// <summary>检查排序. The chance of an enterprise is learnt from its whole city, so it is the same whoever asks.</summary>
 internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hits, ModelClues clues, TargetHolds holds, IServiceScopeFactory scopes)
 {
-    /// <summary>The enterprises of an area that work, the likeliest first.</summary>
+    /// <summary>Ranks the operating enterprises of an area, starting with the likeliest to yield a finding.</summary>
     public async Task<List<RankedTarget>> In(string? division, CancellationToken ct)
     {
         var (holdOf, weighed) = (await holds.Today(ct), new List<RankedTarget>());
@@ -67,7 +67,7 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
             var open = Experience.Gravest(
                 standing[firm.Id]
                     .Select(matter => new HitBehind(matter.Code, matter.Name, matter.Score, matter.HitId))
-                    // Electricity has no findings of this kind: it speaks through its clues.
+                    // Electricity monitoring has no findings of this kind, so its hits are taken from its clues.
                     .Concat(waiting[firm.Id].SelectMany(clue => clue.Hits).Where(hit => hit.HitId is null))
             );
             var (chance, reasons) = experience.Of(firm.Id, firm.Industry[..2], open, since);
@@ -75,7 +75,7 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
         }
     }
 
-    // Reasons are kept in lists that others read, so a sealed case teaches nobody.
+    // The reasons are stored in lists that others read, so visits of a sealed case are left out.
     private async Task<List<PastVisit>> Visits(IReadOnlyDictionary<string, string> industries, DateTimeOffset since, CancellationToken ct) =>
         [
             .. from task in await db.OnRecord<FieldTask>()
@@ -101,7 +101,7 @@ internal sealed class RankTargets(MattersDb db, ISources sources, IModelHits hit
             ),
         ];
 
-    // A visit of a list answers the hits that stood when it was made, as a clue's visit does.
+    // A visit from a list answers the hits that were open when the list was made, as a clue's visit does.
     private async Task<List<(IReadOnlyList<HitBehind>, bool)>> Answers(DateTimeOffset since, CancellationToken ct) =>
         (
             await (

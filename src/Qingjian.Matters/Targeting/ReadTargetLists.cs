@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Targeting;
 
-/// <summary>The lists, who stands on one and what its visits found, and its lot drawn again.</summary>
+/// <summary>Reads target lists: their enterprises, what the visits found, and a repeat of the random draw for verification.</summary>
 internal static class ReadTargetLists
 {
     internal sealed record Row(
@@ -33,8 +33,8 @@ internal static class ReadTargetLists
     );
 
     /// <param name="Pool">How many it was drawn from.</param>
-    /// <param name="DrawnAlike">Drawn again just now from seed and pool, the lot falls on the same.</param>
-    /// <param name="Withheld">How many of its enterprises the caller learns only after their visits.</param>
+    /// <param name="DrawnAlike">True when repeating the draw from the seed and the pool selects the same enterprises.</param>
+    /// <param name="Withheld">The number of the list's enterprises that are hidden from the caller until they have been visited.</param>
     internal sealed record Picked(IReadOnlyList<Pick> Picks, int Pool, bool DrawnAlike, int Withheld);
 
     public static readonly ListDefinition<TargetList, Row> Definition = new("检查名单", Permission.ReadReports, list => list.MadeAt)
@@ -79,7 +79,7 @@ internal static class ReadTargetLists
         return new Picked(picks, pool.Members.Count, drawn.SetEquals(list.Lot(pool.Members)), list.Size - picks.Count);
     }
 
-    // One line for each enterprise, as it is hashed. Whoever has it can draw the lot again.
+    // Downloads the pool, one line per enterprise exactly as it is hashed, so that anyone with the file can repeat the draw.
     private static async Task<Outcome<FileContentHttpResult>> Pool(string id, MattersDb db, CancellationToken ct)
     {
         if (await Find(id, db, ct) is not var (list, pool))
@@ -93,7 +93,7 @@ internal static class ReadTargetLists
 
     private static IQueryable<TargetPick> AllOf(string id, MattersDb db) => db.Set<TargetPick>().EvenWithheld().Where(pick => pick.ListId == id);
 
-    // Before it is started it has no tasks, and is a plan as a whole.
+    // A list that has not been started has no tasks yet, so the whole list is withheld as a plan of visits.
     private static bool Undecided(TargetList list, MattersDb db) => list.State == TargetListState.Made && !db.Caller.HeadsVisits;
 
     private static async Task<(TargetList List, TargetPool Pool)?> Find(string id, MattersDb db, CancellationToken ct) =>

@@ -15,7 +15,7 @@ internal sealed class StartTargetList(MattersDb db, ISources sources, TargetHold
             pick.LeftFor = firm?.State == EnterpriseState.Operating ? holdOf(firm.Id)?.InChinese() : "已停产、关闭或者迁出";
             if (pick.LeftFor is not null)
                 continue;
-            // The record takes these words over and the enterprise signs it, so they tell of no suspicion.
+            // This text is copied into the inspection record, which the enterprise signs, so it must not reveal any suspicion.
             var matter = $"按{entity.Number}全面检查{(pick.Hits.Count > 0 ? "，包括自动监测设施" : "")}。";
             var task = await maker.For(firm!, new("名单检查", matter), work.Cancellation);
             (task.Picked, pick.TaskId) = (pick.Way, task.Id);

@@ -22,14 +22,14 @@ internal enum TargetHold
     Visited,
 }
 
-/// <summary>Whom a visit without a clue may not, or need not, go to.</summary>
+/// <summary>Finds the enterprises that may not, or need not, be visited without a clue.</summary>
 internal sealed class TargetHolds(MattersDb db, ISources sources, IListings listings, VisitBudget budget, TargetingLaw law)
 {
-    /// <summary>By the id of an enterprise; null where nothing holds a visit back.</summary>
+    /// <summary>Returns a function from an enterprise id to the reason not to visit it, or to null if there is none.</summary>
     public async Task<Func<string, TargetHold?>> Today(CancellationToken ct)
     {
         var today = db.Today;
-        // Only who makes the lists learns that a planned visit holds an enterprise back, or has filled its cap.
+        // Only those who make the lists may learn that a planned visit excludes an enterprise or has used up its visit cap.
         var (heads, withheld) = (db.Caller.HeadsVisits, db.WithheldVisits().Select(visit => visit.ObjectId));
         var sent = await db.OnRecord<FieldTask>()
             .Where(task => task.FeedbackAt == null && task.State != TaskState.Dismissed && task.ClosedAt == null)
@@ -40,13 +40,13 @@ internal sealed class TargetHolds(MattersDb db, ISources sources, IListings list
             .Where(clue => clue.State == ClueState.Registered || clue.State == ClueState.Verified)
             .Select(clue => clue.EnterpriseId)
             .ToHashSetAsync(ct);
-        // A find raises an enterprise in the ranking at once, which would send the next list to the door that officers have just left.
+        // A find raises an enterprise in the ranking at once, so the next list would send officers to the enterprise that they have just left.
         var lately = db.Now.AddDays(-law.On(today).RestDays);
         var visited = await db.OnRecord<FieldTask>()
             .Where(task => task.FeedbackAt > lately && task.InspectionId != null)
             .Select(task => task.EnterpriseId)
             .ToHashSetAsync(ct);
-        // Whoever made them: the cap is the enterprise's.
+        // Counts visits by any unit, because the cap applies to the enterprise.
         var made = await VisitBudget
             .In(db.Tasks.IgnoreQueryFilters(), today.Year)
             .Where(task => task.EnterpriseId != null && task.ClueId == null && task.ProblemId == null)

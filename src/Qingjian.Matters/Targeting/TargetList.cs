@@ -15,19 +15,19 @@ internal enum TargetListState
     Voided,
 }
 
-/// <summary>检查名单: whom to visit next. Most are the likeliest; the others are drawn by lot, so that the house goes on learning of those at whom nothing
-/// points, and nobody is safe from a visit for looking harmless.</summary>
+/// <summary>检查名单: the enterprises to visit next. Most are those likeliest to be in breach; the others are drawn by lot, so that the program keeps learning
+/// about unsuspected enterprises and none escapes visits by looking harmless.</summary>
 internal sealed class TargetList : IStateful<TargetListState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
     public required string Number { get; init; }
 
-    /// <summary>How many stand on it, and how many of them by lot.</summary>
+    /// <summary>The number of enterprises on the list. ByLot is the number of them that were drawn by lot.</summary>
     public int Size { get; init; }
     public int ByLot { get; init; }
 
-    /// <summary>Hex digits from which the lot follows.</summary>
+    /// <summary>Hex digits that determine the random draw.</summary>
     public required string Seed { get; init; }
     public required string MadeByName { get; init; }
     public DateTimeOffset MadeAt { get; init; }
@@ -45,7 +45,7 @@ internal sealed class TargetList : IStateful<TargetListState>
             State == TargetListState.Made ? [new InboxEntry("下达任务", MadeAt) { Permission = Permission.DispatchTasks }] : []
         );
 
-    /// <summary>Those of a pool that the lot falls on: whose SHA-256 over <c>seed:id</c> is least.</summary>
+    /// <summary>Draws from the pool the enterprises with the lowest SHA-256 hash of <c>seed:id</c>.</summary>
     public List<string> Lot(IEnumerable<string> pool) =>
         [.. pool.OrderBy(id => Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes($"{Seed}:{id}"))), StringComparer.Ordinal).Take(ByLot)];
 }

@@ -5,7 +5,7 @@ using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Matters.Targeting;
 
-/// <summary>From the hits of models to the door to knock on, and back with what was found there.</summary>
+/// <summary>Turns the hits of models into enterprises to visit, and feeds back what was found there.</summary>
 internal static class TargetingModule
 {
     public static readonly StateMachine<TargetList, TargetListState> StateMachine = new StateMachine<TargetList, TargetListState>("target-list", "检查名单")

@@ -2,7 +2,8 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Matters.Tracks;
 
-/// <summary>What a crew offered to take along lies before whoever dispatches, while the crew is out and nobody has been sent for it.</summary>
+/// <summary>Shows dispatchers the tasks that a crew has offered to do on the same trip, as long as the crew is out and the offered task has not been
+/// dispatched.</summary>
 internal sealed class AlongInbox(MattersDb db) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["顺路申请"];

@@ -2,16 +2,16 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Tracks;
 
-/// <summary>Keeps a message once, with its line on the time line of the task. The task itself does not change: a message never makes a page stale.</summary>
+/// <summary>Stores a message once, with its entry in the history of the task. The task itself does not change: a message never makes a page stale.</summary>
 internal sealed class CrewLine(MattersDb db, Workflow<FieldTask> workflow, TrackLaw law, LiveSignals live)
 {
-    /// <param name="task">Entered through <see cref="Outing"/>.</param>
-    /// <param name="written">Its id and times.</param>
-    /// <param name="kind">What it is.</param>
-    /// <param name="text">What it says.</param>
+    /// <param name="task">A task that has passed the access check of <see cref="Outing"/>.</param>
+    /// <param name="written">The id and times of the message.</param>
+    /// <param name="kind">The kind of message.</param>
+    /// <param name="text">The text of the message.</param>
     /// <param name="otherTaskId">The further task it is about.</param>
     /// <param name="ct">Cancels.</param>
-    /// <returns>Why it is not kept; null when it is, now or before.</returns>
+    /// <returns>A refusal, or null when the message has been stored, now or earlier.</returns>
     public async Task<Refusal?> Keep(FieldTask task, IWritten written, CrewMessageKind kind, string text, string? otherTaskId, CancellationToken ct)
     {
         if (Outing.Unfit(written.Id) is { } unfit)

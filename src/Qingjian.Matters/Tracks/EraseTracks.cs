@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Tracks;
 
-/// <summary>Removes the stretches that hold a point older than the rules keep.</summary>
+/// <summary>Deletes the track stretches that contain a point older than the retention period.</summary>
 [Job("清除过期的执法轨迹")]
 internal sealed class EraseTracks(MattersDb db, TrackLaw law) : IRecurringJob
 {
@@ -20,7 +20,7 @@ internal sealed class EraseTracks(MattersDb db, TrackLaw law) : IRecurringJob
             }
             catch (DbUpdateConcurrencyException)
             {
-                // Another program on the same house is at it.
+                // Another program of the same installation is doing this work.
                 return;
             }
         }

@@ -12,7 +12,7 @@ internal sealed record Fence(double Longitude, double Latitude, int Metres, bool
 /// <summary>Finds the fences of tasks: round the source, or round the place of the clue where the source has none.</summary>
 internal sealed class Fences(MattersDb db, ISources sources, IEntries entries, TrackLaw law)
 {
-    /// <summary>By id of the task; one whose place nobody knows is left out.</summary>
+    /// <summary>Returns the fences by task id. Tasks with no known location are left out.</summary>
     public async Task<Dictionary<string, Fence>> Of(IReadOnlyList<FieldTask> tasks, CancellationToken ct)
     {
         var rules = law.Rules;

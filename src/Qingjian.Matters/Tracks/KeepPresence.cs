@@ -3,7 +3,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Tracks;
 
-/// <summary>Holds sealed records against the tracks of their officers, once for each time that stretches have come.</summary>
+/// <summary>Compares sealed inspection records with the tracks of their officers, and again whenever new stretches have arrived.</summary>
 [Job("核对到场轨迹")]
 internal sealed class KeepPresence(MattersDb db, TrackLaw law, Fences fences, SecretBox box) : IRecurringJob
 {
@@ -31,7 +31,7 @@ internal sealed class KeepPresence(MattersDb db, TrackLaw law, Fences fences, Se
             }
             catch (DbUpdateException)
             {
-                // Another program on the same house is at it.
+                // Another program of the same installation is doing this work.
                 return;
             }
             await db.DiscardChanges();

@@ -4,13 +4,13 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Tracks;
 
-/// <summary>执法动态: the crews of the caller's area that are on site, go today, or sent points in the last hours. Places, and all that tells of them, need
-/// <see cref="Permission.WatchCrews"/>; a look that shows a place is logged.</summary>
+/// <summary>执法动态: the crews of the caller's area that are on site, go out today, or sent points in the last hours. Locations, and anything that reveals them,
+/// need <see cref="Permission.WatchCrews"/>; a request that returns a location is logged.</summary>
 internal static class ListOutings
 {
     private const int Max = 300;
 
-    /// <summary>Stretches read for a last place: a jump shows only against the points before it.</summary>
+    /// <summary>The number of stretches read to find the last location, because a jump can be detected only from the preceding points.</summary>
     private const int LastStretches = 5;
 
     /// <param name="Point">The last point.</param>
@@ -23,7 +23,7 @@ internal static class ListOutings
     /// <param name="Last">Null when he has sent no point on this task, or the caller may see none.</param>
     internal sealed record Member(string PersonId, string Name, Place? Last);
 
-    /// <param name="Withheld">A planned visit that he sees here because he is on shift; its task does not open for him.</param>
+    /// <param name="Withheld">A planned visit that the caller sees only because he is on shift; he cannot open its task.</param>
     internal sealed record Row(
         string Id,
         string Number,
@@ -40,9 +40,9 @@ internal static class ListOutings
 
     /// <param name="Outings">At most 300, those on site first.</param>
     /// <param name="Count">How many there are.</param>
-    /// <param name="Now">The house's clock, for the age of a place.</param>
-    /// <param name="GapSeconds">An older place is not where he is now.</param>
-    /// <param name="Region">The caller's division, whose borders belong under the places.</param>
+    /// <param name="Now">The server's time, for the age of a position.</param>
+    /// <param name="GapSeconds">A location older than this no longer counts as current.</param>
+    /// <param name="Region">The caller's division, whose borders are to be drawn behind the locations.</param>
     internal sealed record Answer(IReadOnlyList<Row> Outings, int Count, DateTimeOffset Now, int GapSeconds, string Region);
 
     public static void Map(RouteGroupBuilder outings) => outings.MapGet("/", Handle).Requires(Permission.ReadDuty).WithSummary("正在外出的执法人员");

@@ -2,7 +2,8 @@ using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Matters.Tracks;
 
-/// <summary>Whether the track of an officer agrees with a sealed record that names him. It holds no place, and outlasts the track.</summary>
+/// <summary>Whether the track of an officer agrees with a sealed record that names him. The row contains no location and remains after the track is
+/// deleted.</summary>
 internal sealed class Presence : IDivisionScoped
 {
     [UnderSeal]
@@ -22,7 +23,8 @@ internal sealed class Presence : IDivisionScoped
     /// <summary>How many stretches the task had when they were read; a phone that was offline may bring more.</summary>
     public int Stretches { get; set; }
 
-    /// <summary>True with a point within the fence in the time of the record; false where trusted points lie in that time and none within; else null.</summary>
+    /// <summary>True if a point lies within the fence during the time of the record; false if that time has trusted points but none within the fence; otherwise
+    /// null.</summary>
     public static bool? Of(Inspection record, IEnumerable<TrackPoint> points, Fence fence, TrackRules rules)
     {
         var track = Track.Of(points.Where(point => point.At >= record.StartedAt && point.At <= record.EndedAt), rules);

@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Tracks;
 
-/// <summary>Messages, stream and times of a task's crew. It holds no place, so reading it is not logged.</summary>
+/// <summary>Messages, stream and times of a task's crew. The answer contains no location, so reading it is not logged.</summary>
 internal static class ReadOuting
 {
     private const int MaxMessages = 200;
@@ -22,20 +22,20 @@ internal static class ReadOuting
         public static Message Of(CrewMessage m) => new(m.Id, m.PersonName, m.Side, m.Kind, m.Text, m.OtherTaskId, m.WrittenAt, m.ReceivedAt);
     }
 
-    /// <summary>The times that people wrote down, to be held against the track.</summary>
+    /// <summary>The times that people recorded, for comparison with the track.</summary>
     /// <param name="ArrivedAt">到达现场 of the task.</param>
     /// <param name="RecordFrom">Start as the last record gives it.</param>
     /// <param name="RecordTo">Its end.</param>
     /// <param name="LeftAt">The last 离开现场.</param>
     internal sealed record Times(DateTimeOffset? ArrivedAt, DateTimeOffset? RecordFrom, DateTimeOffset? RecordTo, DateTimeOffset? LeftAt);
 
-    /// <param name="Side">Where the caller stands.</param>
+    /// <param name="Side">Whether the caller is in the crew or at headquarters.</param>
     /// <param name="Open">Messages and calls are taken now.</param>
     /// <param name="Crew">The two officers.</param>
     /// <param name="Messages">The last 200, oldest first.</param>
     /// <param name="Stream">Null where the task has none, or the crew is back.</param>
-    /// <param name="SetsStream">The caller may set it now.</param>
-    /// <param name="Times">What was written down.</param>
+    /// <param name="SetsStream">The caller may set the stream address now.</param>
+    /// <param name="Times">The recorded times of the visit.</param>
     /// <param name="Points">Points of the tracks that the caller may see.</param>
     /// <param name="TrackDays">Days for which points are kept.</param>
     internal sealed record View(
@@ -50,7 +50,7 @@ internal static class ReadOuting
         int TrackDays
     );
 
-    /// <param name="Outing">Null for whoever may see the task and not this.</param>
+    /// <param name="Outing">Null for a caller who may see the task but not its outing.</param>
     internal sealed record Answer(View? Outing);
 
     public static void Map(RouteGroupBuilder tasks) => tasks.MapGet("/{id}/outing", Handle).Requires(Permission.ReadClues).WithSummary("任务的外出情况和消息");

@@ -3,10 +3,10 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Tracks;
 
-/// <summary>The tracks of a task. An officer sees his own, not his partner's; each look stands in the trail.</summary>
+/// <summary>The GPS tracks of a task. An officer sees his own, not his partner's; each viewing is recorded in the audit log.</summary>
 internal static class ReadTrack
 {
-    /// <param name="PersonId">Whose.</param>
+    /// <param name="PersonId">The officer whose track this is.</param>
     /// <param name="Name">His name.</param>
     /// <param name="Track">Lines, gaps and doubted points.</param>
     /// <param name="Metres">Length of the lines.</param>

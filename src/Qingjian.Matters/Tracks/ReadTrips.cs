@@ -2,7 +2,8 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Tracks;
 
-/// <summary>What an officer's phone keeps of his trips: each task he is out on with its fence and what lies near. The phone tells no place to get it.</summary>
+/// <summary>The trip data that an officer's phone stores: each task he is out on, with its fence and the sources and tasks nearby. The phone sends no location
+/// to get this data.</summary>
 internal static class ReadTrips
 {
     private const int MaxTrips = 100,
@@ -93,7 +94,7 @@ internal static class ReadTrips
     private static async Task<List<NearTask>> Unsent(MattersDb db, List<NearSource> near, CancellationToken ct)
     {
         var (ids, metres) = (near.ConvertAll(source => source.Id), near.ToDictionary(source => source.Id, source => source.Metres));
-        // Every officer reads that a clue is being looked into. Visits without a clue are known to their heads alone.
+        // Any officer may know that a clue is being investigated. Visits without a clue are known only to those in charge of them.
         var tasks = await db
             .Tasks.EvenWithheld()
             .AsNoTracking()

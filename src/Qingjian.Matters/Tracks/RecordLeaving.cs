@@ -1,6 +1,7 @@
 namespace Qingjian.Matters.Tracks;
 
-/// <summary>离开现场 by a touch: a browser gives no place from a pocket, so the track alone may never see it.</summary>
+/// <summary>Records 离开现场 when the officer taps the button. A browser reports no location while the phone is in a pocket, so the track alone may never show the
+/// departure.</summary>
 internal static class RecordLeaving
 {
     internal sealed record Request(string Id, DateTimeOffset? WrittenAt = null, DateTimeOffset? SentAt = null) : IWritten;

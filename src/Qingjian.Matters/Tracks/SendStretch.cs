@@ -7,16 +7,16 @@ internal static class SendStretch
 {
     private const int MaxPoints = 500;
 
-    /// <summary>Of one officer on one task: some days of driving.</summary>
+    /// <summary>The most points for one officer on one task, enough for some days of driving.</summary>
     private const int MaxOnTask = 50_000;
 
     /// <param name="Id">Made by the phone; a stretch sent again under it changes nothing.</param>
-    /// <param name="SentAt">The phone's clock now; the points are moved by what it is wrong.</param>
+    /// <param name="SentAt">The phone's clock now; the times of the points are corrected by its error.</param>
     /// <param name="Points">At most 500.</param>
     internal sealed record Request(string Id, DateTimeOffset SentAt, IReadOnlyList<TrackPoint> Points);
 
     /// <param name="Taken">Points that are kept.</param>
-    /// <param name="Outside">Points outside the time of the task, which are not.</param>
+    /// <param name="Outside">Points that are discarded because they are outside the time of the task.</param>
     /// <param name="Over">The time of the task is over: the phone is to stop.</param>
     internal sealed record Answer(int Taken, int Outside, bool Over);
 

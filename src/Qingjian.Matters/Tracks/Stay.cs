@@ -4,14 +4,14 @@ namespace Qingjian.Matters.Tracks;
 /// <param name="ArrivedAt">The first point within.</param>
 /// <param name="LastWithinAt">The last point within.</param>
 /// <param name="Left">A later point lies outside; without one nobody knows when he left.</param>
-/// <param name="Minutes">Time between neighbouring points that both lie within.</param>
-/// <param name="UnseenMinutes">The part of it that lies in gaps.</param>
+/// <param name="Minutes">The total time between neighbouring points that are both within the fence.</param>
+/// <param name="UnseenMinutes">The part of that time that falls in gaps of the track.</param>
 internal sealed record Stay(DateTimeOffset ArrivedAt, DateTimeOffset LastWithinAt, bool Left, int Minutes, int UnseenMinutes)
 {
     /// <summary>Null when no point lies within.</summary>
     public static Stay? Of(Track track, Fence fence, TrackRules rules)
     {
-        // Under a roof most points are vague; one counts where its whole circle lies on one side of the fence.
+        // Indoors most points are inaccurate. Such a point counts only if its whole accuracy circle is on one side of the fence.
         var vague = track
             .Doubted.Where(each => each.Why == PointDoubt.Vague)
             .Select(each => each.Point)

@@ -1,9 +1,9 @@
 namespace Qingjian.Matters.Tracks;
 
-/// <summary>What the last look at a stream found.</summary>
+/// <summary>The result of the last probe of a stream.</summary>
 internal enum StreamState
 {
-    /// <summary>Its address lies outside the networks that the house may call.</summary>
+    /// <summary>The stream's address lies outside the networks that the program may call.</summary>
     [Label("未探测", Tone.Paused)]
     Unprobed,
 
@@ -28,7 +28,7 @@ internal sealed class TaskStream : IVersioned
     public DateTimeOffset Since { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Takes what a probe said: null for not called, empty for answering. True when the state is another now.</summary>
+    /// <summary>Applies the result of a probe: null means not probed, empty means answering. Returns true when the state has changed.</summary>
     public bool Found(string? fault, DateTimeOffset now)
     {
         var state = fault switch

@@ -12,7 +12,7 @@ internal enum PointDoubt
     Jump,
 }
 
-/// <summary>The points of one person, read: what is drawn as a line, what is missing and what is doubted.</summary>
+/// <summary>The analysed points of one person: the lines to draw, the gaps and the doubtful points.</summary>
 /// <param name="Lines">Runs of trusted points. Nothing is known between two of them.</param>
 /// <param name="Gaps">The times between the lines.</param>
 /// <param name="Doubted">Points that belong to no line.</param>
@@ -59,7 +59,7 @@ internal sealed record Track(IReadOnlyList<IReadOnlyList<TrackPoint>> Lines, IRe
         : last is null || Reaches(last, point, rules) ? PointDoubt.Vague
         : PointDoubt.Jump;
 
-    // What the two accuracies explain is no journey.
+    // Distance that the inaccuracy of the two points can explain does not count as travel.
     private static bool Reaches(TrackPoint from, TrackPoint to, TrackRules rules) =>
         to.MetresTo(from.Longitude, from.Latitude) - to.Accuracy - from.Accuracy <= rules.JumpKmh * 1000 * (to.At - from.At).TotalHours;
 }

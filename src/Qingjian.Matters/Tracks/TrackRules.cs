@@ -12,7 +12,7 @@ namespace Qingjian.Matters.Tracks;
 /// <param name="ReturnHours">Hours after the feedback that still belong to the task: the way back.</param>
 /// <param name="FenceMetres">Radius of the fence of a plant whose area is not known.</param>
 /// <param name="FenceMarginMetres">Added to the radius that follows from a known area.</param>
-/// <param name="NearbyMetres">What lies so near a task's site is on the same trip.</param>
+/// <param name="NearbyMetres">Anything within this distance of a task's site can be visited on the same trip.</param>
 internal sealed record TrackRules(
     int TrackDays,
     int EverySeconds,
@@ -30,7 +30,7 @@ internal sealed record TrackRules(
     public DateTimeOffset KeptFrom(DateTimeOffset now) => now.AddDays(-TrackDays);
 }
 
-/// <summary>The rules in force today: a shorter time of keeping holds for older points too.</summary>
+/// <summary>The rules in force today: a shorter retention period also applies to older points.</summary>
 internal sealed class TrackLaw(IOptions<StorageOptions> storage, TimeProvider clock)
 {
     private readonly LawTable<TrackRules> table = new(storage.Value, "track-rules");

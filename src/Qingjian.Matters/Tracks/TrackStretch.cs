@@ -2,7 +2,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Tracks;
 
-/// <summary>One place of a phone.</summary>
+/// <summary>One location reported by a phone.</summary>
 /// <param name="At">When.</param>
 /// <param name="Longitude">Degrees, as the phone gives them (WGS-84).</param>
 /// <param name="Latitude">Degrees.</param>
@@ -13,7 +13,8 @@ internal sealed record TrackPoint(DateTimeOffset At, double Longitude, double La
     public double MetresTo(double longitude, double latitude) => new Coordinates(Longitude, Latitude).MetresTo(new(longitude, latitude));
 }
 
-/// <summary>Points that a phone sent at once. Where somebody was is sensitive: they lie sealed, and are reached through their task alone.</summary>
+/// <summary>Points that a phone sent in one request. A person's location is sensitive, so the points are stored encrypted and are accessible only through their
+/// task.</summary>
 internal sealed class TrackStretch
 {
     public required string PersonId { get; init; }

@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Tracks;
 
-/// <summary>Probes the streams of crews that are out. A change of state is a line of the task.</summary>
+/// <summary>Probes the streams of crews that are out. A change of state is added to the history of the task.</summary>
 [Job("现场视频连线检查")]
 internal sealed class WatchStreams(MattersDb db, Workflow<FieldTask> workflow, IStreams streams, LiveSignals live) : IRecurringJob
 {
@@ -19,7 +19,7 @@ internal sealed class WatchStreams(MattersDb db, Workflow<FieldTask> workflow, I
         await Parallel.ForEachAsync(watched, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = ct }, async (stream, limit) =>
         {
             var fault = await streams.Fault(stream.Address, limit);
-            // A single lost call is no lost stream.
+            // One failed probe does not prove that the stream is down, so probe again.
             if (fault is { Length: > 0 } && stream.State == StreamState.Answering)
                 fault = await streams.Fault(stream.Address, limit);
             if (stream.Found(fault, db.Now))

@@ -6,10 +6,11 @@ using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Monitoring.Checking;
 
-/// <summary>报警条件: conditions a bureau writes itself, followed as data arrive; what is raised goes to the duty desk and never becomes a verdict.</summary>
+/// <summary>报警条件: conditions a bureau writes itself, followed as data arrive; the alarms they raise go to the 24-hour watch and never become
+/// verdicts.</summary>
 public static class AlarmConditionsModule
 {
-    /// <summary>Registers alarm conditions. Needs supervision, the gateway's readings and the duty desk.</summary>
+    /// <summary>Registers alarm conditions. Needs supervision, the gateway's readings and the 24-hour watch.</summary>
     public static IServiceCollection AddAlarmConditions(this IServiceCollection services)
     {
         services
@@ -29,8 +30,8 @@ public static class AlarmConditionsModule
         return services;
     }
 
-    /// <summary>Gives the demo city's bureau a few conditions; does nothing in a house that has any.</summary>
-    /// <param name="services">Of the house.</param>
+    /// <summary>Gives the demo city's bureau a few conditions; does nothing in an installation that has any.</summary>
+    /// <param name="services">The program's services.</param>
     /// <param name="division">Division code of the city.</param>
     /// <param name="ct">Cancels.</param>
     public static async Task SeedAlarmConditions(this IServiceProvider services, string division, CancellationToken ct)

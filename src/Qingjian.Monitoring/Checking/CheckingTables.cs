@@ -6,7 +6,7 @@ using Qingjian.Monitoring.Checking.Morning;
 
 namespace Qingjian.Monitoring.Checking;
 
-/// <summary>How the rows of this wing lie in the tables.</summary>
+/// <summary>How the entities of this feature map to tables.</summary>
 internal static class CheckingTables
 {
     public static void Map(ModelBuilder model)

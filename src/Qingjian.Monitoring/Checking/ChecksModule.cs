@@ -9,7 +9,7 @@ using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Monitoring.Checking;
 
-/// <summary>The catalogue of checks, what they found, an enterprise's own run of them, reminders of trends, and the traces of every hand on data.</summary>
+/// <summary>The catalogue of checks, their findings, an enterprise's self-check, trend reminders, and the traces of every intervention in data.</summary>
 public static class ChecksModule
 {
     /// <summary>Registers the checks. Needs <see cref="SupervisionModule.AddSupervision"/>.</summary>

@@ -5,7 +5,7 @@ internal static class DecideEach
 {
     public const int Max = 200;
 
-    /// <summary>For a thing that is gone, or that the caller may not see.</summary>
+    /// <summary>For an entity that is gone, or that the caller may not see.</summary>
     public static readonly Refusal Missing = Refusal.Of("not-found", "这一项已经不在列表中，请刷新后再看。");
 
     internal sealed record Left(string Key, string Why);

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Contract;
 /// <param name="Title">Level and name of the condition, Chinese.</param>
 /// <param name="Sentence">Chinese sentence with the numbers.</param>
 /// <param name="Colour">blue, yellow, orange, red.</param>
-/// <param name="At">When, by the data.</param>
+/// <param name="At">The time of the event according to the data.</param>
 [StoredName("Qingjian.Monitoring.Contract.AlarmConditionRaised")]
 public sealed record AlarmConditionRaised(string StepId, string ConditionId, string OutletId, string Title, string Sentence, string Colour, DateTimeOffset At)
 {

@@ -1,7 +1,8 @@
 namespace Qingjian.Monitoring.Contract;
 
-/// <summary>The checks of data found so much at one outlet that a person of enforcement should look (异常综合得分达到提示值). A clue, never a violation.</summary>
-/// <param name="SuspicionId">Of this suspicion.</param>
+/// <summary>The findings at one outlet score high enough for an enforcement officer to look into them (异常综合得分达到提示值). This is a clue, never a
+/// violation.</summary>
+/// <param name="SuspicionId">The id of the suspicion.</param>
 /// <param name="OutletId">Outlet (排放口).</param>
 /// <param name="EnterpriseId">Enterprise.</param>
 /// <param name="Division">Division code of the outlet.</param>

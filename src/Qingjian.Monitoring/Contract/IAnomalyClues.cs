@@ -3,7 +3,7 @@ namespace Qingjian.Monitoring.Contract;
 /// <summary>What people did with the clues of findings outside the morning list. The project that keeps clues implements it.</summary>
 public interface IAnomalyClues
 {
-    /// <summary>The findings of which somebody made a clue on their own page, after an instant.</summary>
+    /// <summary>The ids of the findings that somebody turned into a clue on the finding's own page after an instant.</summary>
     Task<IReadOnlyList<string>> MadeOfHits(DateTimeOffset since, CancellationToken ct);
 
     /// <summary>Clues of <see cref="AnomalySuspected"/> that were registered after an instant and withdrawn as a mistake, in all areas.</summary>
@@ -21,7 +21,7 @@ public interface IAnomalyClues
 /// <param name="ReportedAt">When the result of the visit came.</param>
 public sealed record VisitedClue(string? HitId, string? OutletId, DateTimeOffset? From, DateTimeOffset? To, DateTimeOffset? ReportedAt);
 
-/// <summary>A withdrawn clue, by what it shares with its suspicion.</summary>
+/// <summary>A withdrawn clue, identified by the outlet and window that it shares with its suspicion.</summary>
 /// <param name="OutletId">Outlet.</param>
 /// <param name="From">Beginning of the first window.</param>
 /// <param name="To">End of the last.</param>

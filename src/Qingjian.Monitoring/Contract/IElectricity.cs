@@ -3,7 +3,7 @@ namespace Qingjian.Monitoring.Contract;
 /// <summary>What the meters of 用电监控 say. All answers are scoped to the caller of the present scope.</summary>
 public interface IElectricity
 {
-    /// <summary>What enterprises did, each in hours of its own; those without meters are left out.</summary>
+    /// <summary>The power use of enterprises, each during its own period; those without meters are left out.</summary>
     /// <param name="hours">By id of the enterprise.</param>
     /// <param name="ct">Cancels.</param>
     Task<IReadOnlyDictionary<string, PowerUse>> During(IReadOnlyDictionary<string, (DateTimeOffset From, DateTimeOffset Until)> hours, CancellationToken ct);
@@ -15,7 +15,7 @@ public interface IElectricity
 }
 
 /// <summary>An enterprise in some hours, by its meters.</summary>
-/// <param name="Stood">The meters of production spoke for all that time, and none of them ran.</param>
+/// <param name="Stood">The production meters reported for the whole period, and none showed production running.</param>
 /// <param name="Breaches">Chinese sentences on treatment that was out of step then.</param>
 public sealed record PowerUse(bool Stood, IReadOnlyList<string> Breaches);
 

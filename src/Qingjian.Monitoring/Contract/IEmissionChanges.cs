@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Contract;
 public interface IEmissionChanges
 {
     /// <summary>One line for each enterprise and factor that has hours on both sides; substituted amounts take no part.</summary>
-    /// <param name="enterpriseIds">Whose.</param>
+    /// <param name="enterpriseIds">The enterprises.</param>
     /// <param name="factors">HJ 212 codes.</param>
     /// <param name="baseline">First day of the baseline, which ends where the stretch begins.</param>
     /// <param name="from">Beginning of the stretch.</param>
@@ -20,6 +20,6 @@ public interface IEmissionChanges
     );
 }
 
-/// <param name="Usual">kg that the known hours of the stretch would have had at the mean of the baseline.</param>
-/// <param name="Emitted">kg that they had.</param>
+/// <param name="Usual">The kg that would have been emitted in the known hours of the stretch at the mean of the baseline.</param>
+/// <param name="Emitted">The kg actually emitted in those hours.</param>
 public sealed record EmissionChange(string EnterpriseId, string Factor, decimal Usual, decimal Emitted);

@@ -7,8 +7,8 @@ public interface IEmittedAmounts
     Task<IReadOnlyList<EmittedSum>> ByEnterprise(EmittedSlice slice, CancellationToken ct);
 
     /// <summary>The sum of each day that has amounts, in their order.</summary>
-    /// <param name="slice">Of what.</param>
-    /// <param name="enterpriseIds">Of these alone; null for all.</param>
+    /// <param name="slice">The factor, area and days.</param>
+    /// <param name="enterpriseIds">Only these enterprises; null for all.</param>
     /// <param name="ct">Cancels.</param>
     Task<IReadOnlyList<EmittedDay>> ByDay(EmittedSlice slice, IReadOnlyCollection<string>? enterpriseIds, CancellationToken ct);
 
@@ -18,7 +18,7 @@ public interface IEmittedAmounts
 
 /// <summary>What one outlet emitted of one factor.</summary>
 /// <param name="Measured">In the valid hours, kg.</param>
-/// <param name="Substituted">Put in by rule for other hours, kg.</param>
+/// <param name="Substituted">Substituted by rule for the other hours, kg.</param>
 public sealed record OutletSum(string OutletId, string Factor, decimal Measured, decimal Substituted, int ValidHours, int StoppedHours);
 
 /// <summary>Which amounts are asked for.</summary>
@@ -32,6 +32,6 @@ public sealed record EmittedSlice(string Factor, string Division, DateOnly From,
 public sealed record EmittedSum(string EnterpriseId, string Division, decimal Kilograms);
 
 /// <summary>What was emitted on one day.</summary>
-/// <param name="Substituted">The part of it that was put in by rule, kg.</param>
+/// <param name="Substituted">The part of the sum that was substituted by rule, kg.</param>
 /// <param name="Outlets">How many had an amount.</param>
 public sealed record EmittedDay(DateOnly Day, decimal Kilograms, decimal Substituted, int Outlets);

@@ -1,9 +1,9 @@
 namespace Qingjian.Monitoring.Contract;
 
-/// <summary>Verdicts as clues and cases rest on them. Scoped to the caller of the present scope.</summary>
+/// <summary>Provides the verdicts on which clues and cases are based. Scoped to the caller of the present scope.</summary>
 public interface IExceedances
 {
-    /// <summary>Those of them that the caller sees, the earliest first.</summary>
+    /// <summary>The given verdicts that the caller may see, the earliest first.</summary>
     Task<IReadOnlyList<ExceedanceCard>> Of(IReadOnlyCollection<string> verdictIds, CancellationToken ct);
 }
 
@@ -19,7 +19,7 @@ public interface IExceedances
 /// <param name="Value">As it was compared.</param>
 /// <param name="Limit">In the same unit.</param>
 /// <param name="Exceeded">It found one hour or day above its limit, and waits for no review.</param>
-/// <param name="Stands">Nothing has taken its place.</param>
+/// <param name="Stands">The verdict has not been superseded.</param>
 /// <param name="ValueNow">The value of the verdict that stands for its period now, itself or a later one; null where that is no exceedance.</param>
 /// <param name="OrderNumber">The order that it went into; null for none.</param>
 /// <param name="FileIds">The imported files whose values it judged.</param>

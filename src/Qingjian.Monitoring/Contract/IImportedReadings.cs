@@ -14,17 +14,17 @@ public interface IImportedReadings
         CancellationToken ct
     );
 
-    /// <summary>Position of the newest change of the house; no lower one comes after it.</summary>
+    /// <summary>Position of the installation's newest change; no lower position is added after it.</summary>
     Task<long> LastChange(CancellationToken ct);
 
-    /// <summary>The periods that were imported or changed behind one position and up to another, each with what it holds now.</summary>
+    /// <summary>The periods that were imported or changed after one position and up to another, each with its current values.</summary>
     Task<IReadOnlyList<ImportedReading>> Changed(long after, long last, CancellationToken ct);
 
     /// <summary>The files whose values are judged for an outlet on some days.</summary>
     Task<IReadOnlyList<string>> FilesOf(string outletId, DateOnly first, DateOnly last, CancellationToken ct);
 }
 
-/// <summary>Where an imported value stands.</summary>
+/// <summary>The file and row that an imported value came from.</summary>
 /// <param name="FileId">The kept file; empty for rows that were typed.</param>
 /// <param name="FileName">As it was sent.</param>
 /// <param name="Place">第12行.</param>

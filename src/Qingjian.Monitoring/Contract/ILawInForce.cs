@@ -3,17 +3,17 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Monitoring.Contract;
 
-/// <summary>The rulebook that answers now. A book is never changed; a calendar year loaded while the house runs makes a new one, which later
-/// scopes are given.</summary>
+/// <summary>The rulebook in force now. A rulebook is never changed; a calendar year loaded while the program runs makes a new one, which later scopes are
+/// given.</summary>
 public interface ILawInForce
 {
     /// <summary>The present book.</summary>
     Rulebook Book { get; }
 
-    /// <summary>The book as it would be with these files more; a file takes the place of the one under the same path. Refused with the first fault.</summary>
+    /// <summary>The book as it would be with these files added; a file replaces the one under the same path. Returns a refusal for the first fault.</summary>
     Outcome<Rulebook> With(params IReadOnlyList<LawFile> files);
 
-    /// <summary>From now on these files hold too.</summary>
+    /// <summary>Adds these files to the law in force.</summary>
     /// <exception cref="InvalidDataException">A file has a fault; ask <see cref="With"/> first.</exception>
     void Take(params IReadOnlyList<LawFile> files);
 }

@@ -3,14 +3,14 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Contract;
 
-/// <summary>What the checks of data found (异常发现), for whoever holds it against what officers found. Scoped to the caller.</summary>
+/// <summary>The findings of the data checks (异常发现), for modules that compare them with what officers found. Scoped to the caller.</summary>
 public interface IModelHits
 {
     /// <summary>One hit, or null.</summary>
     Task<ToldHit?> Find(string id, CancellationToken ct);
 
-    /// <summary>The scored matters of hits that ended after an instant and after the last visit to their enterprise, without what is usual there. Of one
-    /// enterprise only, where it is named.</summary>
+    /// <summary>The scored matters of hits that ended after an instant and after the last visit to their enterprise, excluding hits accepted as normal there.
+    /// Limited to one enterprise if one is given.</summary>
     Task<IReadOnlyList<UnvisitedMatter>> Unvisited(
         DateTimeOffset since,
         Func<string, DateTimeOffset?> lastVisit,
@@ -21,14 +21,14 @@ public interface IModelHits
     /// <summary>Several by id; unknown and foreign ones are left out.</summary>
     Task<IReadOnlyDictionary<string, ModelHit>> Hits(IEnumerable<string> ids, CancellationToken ct);
 
-    /// <summary>What was told to enforcement of some outlets, as far as its last window ended between two instants, both included.</summary>
+    /// <summary>The suspicions reported to enforcement for some outlets whose last window ended between two instants, both included.</summary>
     Task<IReadOnlyList<ToldSuspicion>> Suspicions(IReadOnlyCollection<string> outletIds, DateTimeOffset first, DateTimeOffset last, CancellationToken ct);
 
     /// <summary>The hits of an area and some days by outlet, ready to be weighed again; refused where they are too many.</summary>
     Task<Outcome<IReadOnlyList<OutletPast>>> Past(string division, DateOnly from, DateOnly to, PatternRule rule, CancellationToken ct);
 }
 
-/// <summary>One hit, as far as it is counted.</summary>
+/// <summary>One hit, with only the fields needed for scoring.</summary>
 /// <param name="Id">Of the finding.</param>
 /// <param name="Code">Its check.</param>
 /// <param name="Name">Name of the check.</param>
@@ -56,11 +56,11 @@ public sealed record UnvisitedMatter(string EnterpriseId, string HitId, string C
 /// <param name="Counts">Neither set aside nor gone.</param>
 public sealed record ToldHit(ModelHit Hit, string OutletId, string Division, string FactorName, DateTimeOffset From, string Say, bool Counts);
 
-/// <summary>What an <see cref="AnomalySuspected"/> stood on. Its clue has the same outlet and window.</summary>
+/// <summary>The findings on which an <see cref="AnomalySuspected"/> was based. Its clue has the same outlet and window.</summary>
 /// <param name="OutletId">Outlet.</param>
 /// <param name="From">Beginning of the first window.</param>
 /// <param name="To">End of the last.</param>
-/// <param name="At">When it was told.</param>
+/// <param name="At">When it was reported.</param>
 /// <param name="HitIds">The findings.</param>
 /// <param name="ByPerson">A person made the clue, not the score.</param>
 public sealed record ToldSuspicion(string OutletId, DateTimeOffset From, DateTimeOffset To, DateTimeOffset At, IReadOnlyList<string> HitIds, bool ByPerson);

@@ -3,19 +3,19 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Contract;
 
-/// <summary>The thresholds inside the models, and what others would have found. Scoped to the caller.</summary>
+/// <summary>The thresholds inside the models, and trials of what other thresholds would have found. Scoped to the caller.</summary>
 public interface IModelThresholds
 {
-    /// <summary>Those of a check that a bureau may tune.</summary>
+    /// <summary>The thresholds of a check that a bureau may tune.</summary>
     IReadOnlyList<ModelThreshold> Of(Pattern check);
 
-    /// <summary>Runs one model again over as much of an area's past as somebody can wait for; refused where a threshold is out of its range.</summary>
+    /// <summary>Reruns one model over as much of an area's past as is possible while a user waits; refused if a threshold is out of its range.</summary>
     /// <param name="code">The model.</param>
     /// <param name="thresholds">By <see cref="ModelThreshold.Key"/>; those that are not named stay.</param>
     /// <param name="division">The area.</param>
     /// <param name="from">First day.</param>
     /// <param name="to">Last day.</param>
-    /// <param name="answered">Findings of which officers know the truth: they are reckoned first.</param>
+    /// <param name="answered">Findings whose true outcome officers know; these are recalculated first.</param>
     /// <param name="ct">Cancels.</param>
     Task<Outcome<ThresholdTrial>> Try(
         string code,
@@ -56,7 +56,7 @@ public sealed record TriedSample(int Outlets, int Of, DateOnly From, DateOnly To
 
 /// <summary>What one model finds under other thresholds.</summary>
 /// <param name="Findings">How many findings it has in the days asked.</param>
-/// <param name="Past">Those that were reckoned anew, and are found under either thresholds.</param>
+/// <param name="Past">The recalculated findings that the current or the new thresholds produce.</param>
 /// <param name="Sample">Where new hits were looked for.</param>
 /// <param name="Sampled">The hits there, under either thresholds.</param>
 public sealed record ThresholdTrial(int Findings, IReadOnlyList<TriedHit> Past, TriedSample Sample, IReadOnlyList<TriedHit> Sampled);

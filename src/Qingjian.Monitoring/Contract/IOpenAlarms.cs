@@ -1,20 +1,20 @@
 namespace Qingjian.Monitoring.Contract;
 
-/// <summary>What the duty desk has not answered, in the caller's area.</summary>
+/// <summary>The alarms that the 24-hour watch has not answered, in the caller's area.</summary>
 public interface IOpenAlarms
 {
-    /// <summary>Those of the last 24 hours.</summary>
+    /// <summary>The open alarms of the last 24 hours.</summary>
     Task<IReadOnlyList<OpenAlarm>> Lately(CancellationToken ct);
 }
 
-/// <summary>警情 as other rooms see it.</summary>
+/// <summary>警情 as other modules see it.</summary>
 /// <param name="Division">Division code.</param>
 /// <param name="EnterpriseId">The source.</param>
 /// <param name="EnterpriseName">Its name.</param>
 /// <param name="OutletId">The outlet.</param>
 /// <param name="Gravity">From 1 for blue to 4 for red.</param>
-/// <param name="Title">The gravest thing that was said of the event.</param>
-/// <param name="Sentence">All that was said, a line each.</param>
+/// <param name="Title">The most serious description that was given of the event.</param>
+/// <param name="Sentence">All descriptions of the event, one per line.</param>
 /// <param name="Path">Page that tells more.</param>
 /// <param name="At">When it was raised.</param>
 public sealed record OpenAlarm(

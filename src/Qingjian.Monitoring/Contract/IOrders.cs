@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Contract;
 
-/// <summary>What Matters asks and tells of supervision orders.</summary>
+/// <summary>The queries and commands on supervision orders that the Matters module uses.</summary>
 public interface IOrders
 {
     /// <summary>One order, scoped to the caller; null when missing or foreign.</summary>
@@ -9,14 +9,14 @@ public interface IOrders
     /// <summary>Closes an upheld order with what came of it (反馈督办结果): its clue was dismissed, or its case ended. Refused when the order
     /// is not upheld; closing it twice with the same words does nothing.</summary>
     /// <param name="orderId">The order.</param>
-    /// <param name="result">Chinese sentence for the time line, e.g. 已立案并作出行政处罚决定（演环罚〔2026〕1号）.</param>
-    /// <param name="path">Page of the case or clue, for the officers' time line, e.g. /cases/…</param>
+    /// <param name="result">Chinese sentence for the history, e.g. 已立案并作出行政处罚决定（演环罚〔2026〕1号）.</param>
+    /// <param name="path">Page of the case or clue, for the history that officers see, e.g. /cases/…</param>
     /// <param name="established">The exceedance stands: it was penalised, pardoned as minor, or passed to another authority.</param>
     /// <param name="ct">Cancels.</param>
     Task<Outcome<OrderCard>> CloseOrder(string orderId, string result, string path, bool established, CancellationToken ct);
 }
 
-/// <summary>A supervision order as other rooms see it.</summary>
+/// <summary>A supervision order as other modules see it.</summary>
 /// <param name="Id">Object id.</param>
 /// <param name="Number">Number as printed.</param>
 /// <param name="State">Chinese word of the state.</param>

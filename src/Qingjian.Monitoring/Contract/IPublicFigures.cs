@@ -3,7 +3,7 @@ namespace Qingjian.Monitoring.Contract;
 /// <summary>What automatic monitoring says of an enterprise, as the public may see it.</summary>
 public interface IPublicFigures
 {
-    /// <summary>The enterprises that have automatic monitoring, by id, with how they stand now.</summary>
+    /// <summary>The enterprises that have automatic monitoring, by id, each with its current state.</summary>
     Task<IReadOnlyDictionary<string, string>> Standing(CancellationToken ct);
 
     /// <summary>The newest values, the last thirty days and the year of one enterprise. Not scoped: the caller has chosen one that is public.</summary>
@@ -18,7 +18,7 @@ public interface IPublicFigures
 /// <param name="Say">Factor, highest value and limit.</param>
 /// <param name="Orders">Supervision orders on those days; withdrawn and sealed ones are left out.</param>
 /// <param name="Answered">Of these, answered by the enterprise.</param>
-/// <param name="Closed">Of these, ended. Whether one became a clue is not told.</param>
+/// <param name="Closed">The number of these orders that have ended. Whether one became a clue is not disclosed.</param>
 public sealed record PublicExceedance(string EnterpriseId, IReadOnlyList<DateOnly> Days, string Say, int Orders, int Answered, int Closed);
 
 /// <summary>Figures of one enterprise.</summary>

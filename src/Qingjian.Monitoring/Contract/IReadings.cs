@@ -3,8 +3,8 @@ using Qingjian.Judgement.Exceedance;
 
 namespace Qingjian.Monitoring.Contract;
 
-/// <summary>Readings as the loggers reported them, by MN. Which outlet a logger speaks for on a day is the registry's to say
-/// (<c>Station.OutletOf</c>). Never null, never a zero for a missing value. Answers within milliseconds; safe for any thread.</summary>
+/// <summary>Readings as the loggers reported them, by MN. The registry determines which outlet a logger reports for on a day (<c>Station.OutletOf</c>). Results
+/// are never null, and a missing value is never given as zero. Answers within milliseconds; thread-safe.</summary>
 public interface IReadings
 {
     /// <summary>Readings of one logger, oldest first.</summary>
@@ -14,13 +14,13 @@ public interface IReadings
     /// <param name="until">Exclusive.</param>
     IReadOnlyList<Reading> Of(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until);
 
-    /// <summary>The oldest or the newest few of them, in that order. What lies beyond them is not read.</summary>
+    /// <summary>The oldest or the newest few readings of one logger, in that order. Further readings are not loaded.</summary>
     IReadOnlyList<Reading> Take(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, int max, bool newestFirst);
 
     /// <summary>Readings of all loggers in a stretch of time, in no particular order.</summary>
     IReadOnlyList<Reading> All(PeriodKind kind, DateTimeOffset from, DateTimeOffset until);
 
-    /// <summary>The same of the loggers with these MNs. A reading whose factors are not looked at costs little.</summary>
+    /// <summary>Readings of the loggers with these MNs in a stretch of time. A reading whose factors are not accessed costs little.</summary>
     IReadOnlyList<Reading> All(PeriodKind kind, DateTimeOffset from, DateTimeOffset until, IReadOnlySet<string> mns);
 
     /// <summary>The newest reading of a logger that starts in the stretch; null when there is none.</summary>
@@ -32,7 +32,8 @@ public interface IReadings
     /// <summary>What readings of all loggers in a stretch of time held before their present values, by logger, time and revision.</summary>
     IReadOnlyList<Reading> RevisedIn(PeriodKind kind, DateTimeOffset from, DateTimeOffset until);
 
-    /// <summary>Changes of period values after a position, in order. Keep the last position with what was done about it.</summary>
+    /// <summary>Changes of period values after a position, in order. The caller should store the last position together with the results of processing the
+    /// changes.</summary>
     IReadOnlyList<ReadingChange> Changes(long after, int take);
 
     /// <summary>Completes when a period value has been stored after this call; then ask for <see cref="Changes"/>. Wait with a time limit
@@ -111,7 +112,7 @@ public sealed record FactorReading(string Code, char Flag)
     /// <summary>From a list of another system, not from a logger: no packet stands behind it.</summary>
     public bool Imported { get; init; }
 
-    /// <summary>Where an imported value stands; null for a value of a logger, and for one that an earlier version imported.</summary>
+    /// <summary>The file and row of an imported value; null for a value of a logger, and for one that an earlier version imported.</summary>
     public ImportedFrom? From { get; init; }
 
     /// <summary>The valid hours behind an imported day mean, where its table says.</summary>

@@ -3,14 +3,14 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Monitoring.Contract;
 
-/// <summary>A kind of law file that a bureau uploads as a sheet. The room that reads the file says what its rows mean; head, versions, the draft and the
-/// second person are the same for all. Register with <c>AddRuleSheet</c>.</summary>
+/// <summary>A kind of law file that a bureau uploads as a sheet. The module that reads the file says what its rows mean; header, versions, the draft and the
+/// second person are the same for all kinds. Register with <c>AddRuleSheet</c>.</summary>
 public interface IRuleSheet
 {
     /// <summary>The id of a rule of which a bureau has only one.</summary>
     const string OnlyId = "own";
 
-    /// <summary>What it is and how it is called.</summary>
+    /// <summary>The kind of sheet and its names.</summary>
     RuleSheetKind Kind { get; }
 
     /// <summary>The columns that follow those of the head.</summary>

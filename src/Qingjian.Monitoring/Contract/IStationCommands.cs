@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Contract;
 
-/// <summary>Speaks to a connected logger on behalf of other rooms.</summary>
+/// <summary>Sends commands to a connected logger on behalf of other modules.</summary>
 public interface IStationCommands
 {
     /// <summary>Sends a command and returns the id of the conversation at once; it goes on by itself and is kept.</summary>
@@ -12,7 +12,7 @@ public interface IStationCommands
     /// <returns>Refused with <c>logger-not-connected</c>, <c>command-under-way</c>, <c>command-unknown</c> or <c>command-fields</c>.</returns>
     Task<Outcome<string>> Send(string mn, int command, IReadOnlyDictionary<string, string> fields, Caller askedBy, CancellationToken ct);
 
-    /// <summary>The same for what the house sends by itself, in somebody's name.</summary>
+    /// <summary>The overload for a command that the program sends by itself, in somebody's name.</summary>
     Task<Outcome<string>> Send(string mn, int command, IReadOnlyDictionary<string, string> fields, string askedBy, CancellationToken ct) =>
         Send(mn, command, fields, Caller.System with { Name = askedBy }, ct);
 }

@@ -12,7 +12,7 @@ public interface ISupervisionFigures
     /// <param name="ct">Cancels.</param>
     Task<SupervisionFigures> Of(string division, DateOnly from, DateOnly to, CancellationToken ct);
 
-    /// <summary>Such counts, each with its definition and the way to the rows that it counted.</summary>
+    /// <summary>Returns the counts, each with its definition and a link to the rows that it counted.</summary>
     /// <param name="figures">As <see cref="Of"/> gave them for this area and these days.</param>
     /// <param name="division">Area.</param>
     /// <param name="from">First day.</param>
@@ -45,7 +45,7 @@ public sealed record FigureRow(string Name, IReadOnlyList<Figure> Figures, decim
 /// <param name="DaysExceeded">Day values judged as exceedances that stand.</param>
 /// <param name="Silences">Loggers that fell silent.</param>
 /// <param name="SilentHours">Hours of silence that lie in the period.</param>
-/// <param name="Alarms">Alarms on the desk's board.</param>
+/// <param name="Alarms">Alarms on the board of the 24-hour watch.</param>
 /// <param name="AlarmsAnswered">Of these, answered with a note.</param>
 /// <param name="AnswerMinutes">Median minutes from alarm to answer; null for none.</param>
 public sealed record SupervisionFigures(
@@ -85,7 +85,7 @@ public sealed record OrderFigures(string Key, string Name, int Issued, int Neede
     /// <summary>Percent answered of those that are answered or overdue; null for none.</summary>
     public decimal? AnsweredRate => Rate(Answered, Needed - AnswerNotDue);
 
-    /// <summary>Percent answered in time of the same.</summary>
+    /// <summary>Percent answered in time of the orders that are answered or overdue.</summary>
     public decimal? OnTimeRate => Rate(OnTime, Needed - AnswerNotDue);
 
     /// <summary>Percent closed of those that are closed or overdue; null for none.</summary>

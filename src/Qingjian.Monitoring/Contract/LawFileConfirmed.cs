@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Contract;
 
-/// <summary>A law file was written in a form of another module, and a second person confirmed it there. It is to hold from now on.</summary>
+/// <summary>A law file was written in a form of another module, and a second person confirmed it there. It is to be in force from now on.</summary>
 /// <param name="Path">Below the folder of the bureau's own files.</param>
 /// <param name="Text">The file, JSON.</param>
 /// <param name="Drafted">Who wrote it, and why.</param>

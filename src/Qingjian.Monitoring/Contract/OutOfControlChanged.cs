@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Contract;
 
-/// <summary>Periods out of control of an outlet came out otherwise, because a record of a check took effect or ceased to. The hours are judged anew.</summary>
+/// <summary>The out-of-control periods of an outlet changed, because a record of a check took effect or ceased to apply. The hours are judged anew.</summary>
 /// <param name="CheckId">The record.</param>
 /// <param name="OutletId">Outlet.</param>
 /// <param name="From">Beginning of what changed.</param>

@@ -16,7 +16,8 @@ public enum ControlLevel
     Red = 3,
 }
 
-/// <summary>A warning of heavy pollution was started, changed or ended. It says all that holds now: whoever hears it brings his rows into line.</summary>
+/// <summary>A warning of heavy pollution was started, changed or ended. The event carries the complete current state, and each handler updates its rows to
+/// match.</summary>
 /// <param name="EpisodeId">The episode.</param>
 /// <param name="Number">Its number, as printed.</param>
 /// <param name="Division">Code of its area.</param>
@@ -39,8 +40,8 @@ public sealed record PollutionWarningChanged(
     public bool Recorded { get; init; }
 }
 
-/// <summary>The time for which one level holds, with what it asks of whom.</summary>
-/// <param name="Id">By it the orders of the stage are found again.</param>
+/// <summary>The period during which one level applies, with the cuts ordered for each enterprise.</summary>
+/// <param name="Id">The id by which the orders of the stage are found.</param>
 /// <param name="To">Exclusive; equal to the beginning where it never came into force.</param>
 public sealed record WarningStage(string Id, ControlLevel Level, DateTimeOffset From, DateTimeOffset To, IReadOnlyList<OrderedCut> Cuts);
 

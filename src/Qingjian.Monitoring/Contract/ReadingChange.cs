@@ -1,7 +1,7 @@
 namespace Qingjian.Monitoring.Contract;
 
-/// <summary>A period value was stored or changed. The changes form a numbered list that lasts seven days; who reads it keeps the last
-/// position together with what was done about it, and so misses none and does none twice.</summary>
+/// <summary>A period value was stored or changed. The changes form a numbered list that is retained for seven days. A reader stores its last position together
+/// with the results of its work, so that it misses no change and processes none twice.</summary>
 /// <param name="Position">Rises by time of storing, with gaps.</param>
 /// <param name="Mn">The logger.</param>
 /// <param name="Kind">Minute or longer; realtime values are not listed.</param>

@@ -1,8 +1,8 @@
 namespace Qingjian.Monitoring.Contract;
 
-/// <summary>Something that the supervision rules may answer with a warning, a dispatch or a handling order. A new trigger is a row in
-/// <c>law/supervision</c> and one of these, told by whoever finds it. Told again for the same outlet, factor and trigger within a natural day it
-/// joins the order that is there.</summary>
+/// <summary>An event to which the supervision rules may respond with a warning, a dispatch or a handling order. A new trigger needs a row in
+/// <c>law/supervision</c> and this event, published by the code that detects it. An event repeated for the same outlet, factor and trigger within a natural day
+/// joins the existing order.</summary>
 /// <param name="EventId">Stable id of what was found; the same id is the same event.</param>
 /// <param name="Trigger">Word of the supervision rules, e.g. <c>low_temperature</c>. A word that the rules do not know leads to nothing.</param>
 /// <param name="OutletId">Outlet (排放口).</param>
@@ -30,21 +30,22 @@ public sealed record SupervisionEvent(
     /// <summary>Measured or counted value, where there is one.</summary>
     public decimal? Value { get; init; }
 
-    /// <summary>What it is held against, as its source writes it.</summary>
+    /// <summary>The limit that the value is compared with, as its source writes it.</summary>
     public string? Limit { get; init; }
 
-    /// <summary>Where that comes from.</summary>
+    /// <summary>The source of the limit.</summary>
     public string? LimitName { get; init; }
 
-    /// <summary>Unit of both.</summary>
+    /// <summary>The unit of the value and the limit.</summary>
     public string? Unit { get; init; }
 }
 
-/// <summary>What a <see cref="SupervisionEvent"/> told of is over: a warning closes by itself, an order keeps waiting for its answer.</summary>
+/// <summary>The situation that a <see cref="SupervisionEvent"/> reported is over: a warning closes automatically, while an order keeps waiting for its
+/// answer.</summary>
 /// <param name="Trigger">Word of the supervision rules.</param>
 /// <param name="OutletId">Outlet.</param>
-/// <param name="Factor">As told.</param>
+/// <param name="Factor">As given in the original event.</param>
 /// <param name="At">When it ended.</param>
-/// <param name="Sentence">Chinese sentence for the time line.</param>
+/// <param name="Sentence">Chinese sentence for the history.</param>
 [StoredName("Qingjian.Monitoring.Contract.SupervisionEventEnded")]
 public sealed record SupervisionEventEnded(string Trigger, string OutletId, string Factor, DateTimeOffset At, string Sentence);

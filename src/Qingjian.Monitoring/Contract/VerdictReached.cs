@@ -59,7 +59,7 @@ public sealed record ExceedanceEnded(string OutletId, string Factor, DateTimeOff
 [StoredName("Qingjian.Monitoring.Contract.LinkSilent")]
 public sealed record LinkSilent(string SilenceId, string MonitorId, string Mn, string OutletId, string EnterpriseId, string Division, DateTimeOffset Since);
 
-/// <summary>A silent logger spoke again.</summary>
+/// <summary>A silent logger has started sending again.</summary>
 [StoredName("Qingjian.Monitoring.Contract.LinkBack")]
 public sealed record LinkBack(string SilenceId, string OutletId, DateTimeOffset Since, DateTimeOffset At);
 

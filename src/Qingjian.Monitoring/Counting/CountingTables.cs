@@ -4,7 +4,7 @@ using Qingjian.Monitoring.Counting.Transmission;
 
 namespace Qingjian.Monitoring.Counting;
 
-/// <summary>How the rows of this wing lie in the tables.</summary>
+/// <summary>How the entities of this feature map to tables.</summary>
 internal static class CountingTables
 {
     public static void Map(ModelBuilder model)

@@ -47,7 +47,7 @@ public static class DevicesModule
         return services;
     }
 
-    /// <summary>Furnishes the demo city with meters, linkages, control orders, samplers, quality checks and ledgers; does nothing in a house that has
+    /// <summary>Seeds the demo city with meters, linkages, control orders, samplers, quality checks and ledgers; does nothing in an installation that has
     /// any.</summary>
     public static async Task SeedDemoMeters(this IServiceProvider services, string file, CancellationToken ct)
     {

@@ -4,8 +4,8 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Monitoring.Importing;
 
-/// <summary>Finds what earlier versions may have imported wrongly, as far as it still shows: they kept no file, one flag for all factors of a period, and
-/// no converted values. Nothing is changed. A period leaves the list when it is imported again or its import is taken back.</summary>
+/// <summary>Finds what earlier versions may have imported wrongly, as far as it can still be detected: they stored no file, one flag for all factors of a
+/// period, and no converted values. Nothing is changed. A period leaves the list when it is imported again or its import is undone.</summary>
 internal sealed class FindSuspects(GatewayDb db, ISources sources, ISourceRules rules, FactorWords words)
 {
     private const int MaxShown = 500;

@@ -8,10 +8,10 @@ internal static partial class ImportFlags
 {
     private const string Letters = "NFMSDCTB";
 
-    /// <summary>Those of HJ 212-2017.</summary>
+    /// <summary>The names of the flags of HJ 212-2017.</summary>
     public static IReadOnlyList<string> Names { get; } = [.. Letters.Select(letter => DataFlags.NameOf(letter)!)];
 
-    // An empty flag says that the cell says nothing.
+    // Maps words to flags. An empty flag means that the cell gives no flag.
     private static readonly Dictionary<string, string> Words = new[]
     {
         ("", "缺数 缺测 缺失 无数据 无标记"),
@@ -33,9 +33,10 @@ internal static partial class ImportFlags
         .SelectMany(each => each.Item2.Split(' '), (each, word) => (word, each.Item1))
         .ToDictionary();
 
-    /// <summary>The flag of a word. An unknown one is asked about once, in whichever column it stands, and the row waits.</summary>
-    /// <param name="open">The word, while nobody has said what it means.</param>
-    /// <returns>Null where nothing is said.</returns>
+    /// <summary>The flag that a word stands for. The user is asked once about an unknown word, whichever column it is in, and the row waits for the
+    /// answer.</summary>
+    /// <param name="open">The unknown word, until the user has said what it means.</param>
+    /// <returns>Null where no flag is given.</returns>
     public static string? Of(Cells cells, string typed, out string? open)
     {
         open = null;
@@ -70,7 +71,7 @@ internal static partial class ImportFlags
         return text.Length <= 8 && text.All(char.IsLetter) && !UserInput.Reading(text).Try(out _, out _) ? ("", cell) : (cell, "");
     }
 
-    // 校准(C) is both, and both must agree.
+    // A cell such as 校准(C) gives both a word and a letter, which must agree.
     private static string? Known(string word) =>
         word.Length == 0 ? ""
         : Words.TryGetValue(word, out var flag) ? flag

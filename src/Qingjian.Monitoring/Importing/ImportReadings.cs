@@ -26,7 +26,7 @@ internal sealed class ImportReadings(
 {
     private static readonly Dictionary<string, string> Titles = [];
 
-    // A batch of many files asks for the same again and again.
+    // Cached, because a batch of many files needs the same duties repeatedly.
     private readonly Dictionary<string, OutletDuties> duties = [];
     private Owners? owners;
 
@@ -39,7 +39,7 @@ internal sealed class ImportReadings(
     public string ImportId { get; set; } = "";
     public SourceFile File { get; set; } = new(null, "");
 
-    // Those of outlets with a logger stand first, as they did when batches began to wait in these columns.
+    // The factors of outlets with a logger come first, to keep the column order in which waiting batches were stored.
     public async Task<IReadOnlyList<TemplateColumn>> Columns(CancellationToken ct) =>
         SeriesColumns.Of(
             [
@@ -59,7 +59,7 @@ internal sealed class ImportReadings(
 
     public void AddFacts(Dictionary<string, string> facts, SheetHints hints)
     {
-        // 单位 above a table is its sender as often as the unit of its values, and a flag there is a legend.
+        // Above a table, 单位 names the sender as often as the unit of the values, and a flag there is only a legend.
         foreach (var title in facts.Keys.Where(title => title is not (Owners.EnterpriseTitle or Owners.OutletTitle or Day or Kind or Factor)).ToList())
             facts.Remove(title);
         if (hints.HeadingOf(Value) is null)
@@ -97,11 +97,11 @@ internal sealed class ImportReadings(
                 days[(outlet.Id, kind, day)] = stored = await Stored(outlet.Id, kind, day, ct);
             var before = stored.Imported.GetValueOrDefault(time);
             var values = read.Of(cells, row, inCells, named, duty, kind);
-            // A stroke in place of a value takes back what an earlier file said, and else says nothing.
+            // A dash in place of a value withdraws the value of an earlier file; otherwise it is ignored.
             values.RemoveAll(value =>
                 value is { OpenFlag: null } && value.Value == new ImportedValue() && before?.Find(value.Code) is null or { Value: null, Converted: null }
             );
-            // Two sheets may give different factors of one period. Two rows of one sheet may only where each names its factor.
+            // Two sheets may give different factors for one period. Two rows of one sheet may do so only if each names its factor.
             var keys = values
                 .Select(value => named.Length > 0 && value.Value is { Value: null, Converted: not null } ? $"{value.Code}折算" : value.Code)
                 .Concat(named.Length > 0 ? [] : [$" {sent.Sheet}"])
@@ -124,14 +124,14 @@ internal sealed class ImportReadings(
             var differences = Differences(before, values, places);
             if (!changes && differences.Exists(change => change.From.Length > 0))
                 cells.Fault(At, "这个时段已经导入过，数值不同；要按文件更改，请勾选“更改已登记的内容”。");
-            // Within one batch no file is the later one.
+            // Within one batch no file counts as later than another, so conflicting values are a fault.
             foreach (var from in differences.Exists(change => change.From.Length > 0) ? values.Select(value => before!.Find(value.Code)?.From).Distinct() : [])
                 if (from is not null && from.FileId != File.Id && await keep.IsOwn(from.FileId, ct))
                     cells.Fault(At, $"本批的“{from.FileName}”也有这个时段，数值不同，已按它导入。这个文件才对的，请单独导入它。");
             foreach (var value in values.Where(value => value.Value.Flag is null && value.OpenFlag is null))
                 if (before?.Find(value.Code) is { } earlier && value.Value.Over(ImportedReadings.ValueOf(earlier)).Flag is { } kept)
                     cells.Note(value.Title, $"此前导入的“{ImportFlags.NameOf(kept)}”标记保留；要改为正常，请在标记列写明。");
-            // What an earlier version imported has no file and cannot be judged, so it is taken again.
+            // Values imported by an earlier version have no file and cannot be judged, so they are imported again.
             var isNew = before is null || (differences.Count == 0 && values.Exists(value => before.Find(value.Code)?.From is null));
             var one = cells.Close(Titles, () => keep.Add(outlet, kind, time, sent.Place(), values, ct)) with { Changes = isNew ? null : differences };
             if (one.IsGood || (values.Exists(value => value.OpenFlag is not null) && one.Faults.All(fault => fault.Column == places[Flag])))
@@ -187,7 +187,7 @@ internal sealed class ImportReadings(
                 Label,
                 text.Length == 0 ? "表里没有写是哪个排放口。" : "没有登记这个名称的排放口。",
                 text.Length == 0 ? "请填写排放口编号。" : $"“{owner.Name}”没有叫“{text}”的排放口，请改填编号，或者先登记排放口。",
-                // The answer is remembered, and must not hold for a file of the firm's other outlet, which may bear the same name.
+                // The user's answer is remembered, and must not apply to a file for the firm's other outlet, which may have the same file name.
                 text.Length == 0
                 && all.Count(o => !o.Closed) > 1
                     ? $"文件 {File.Name}（{File.Id?[^6..]}）"
@@ -213,7 +213,7 @@ internal sealed class ImportReadings(
         : kind == PeriodKind.Hour ? 7
         : 1;
 
-    /// <summary>What is known of the days that are read at once.</summary>
+    /// <summary>The stored values of the days that are loaded together.</summary>
     /// <param name="Sent">The values of the outlet's loggers.</param>
     private sealed record StoredDay(HashSet<(DateTime, string, decimal?)> Sent, Dictionary<DateTime, Reading> Imported);
 
@@ -243,6 +243,6 @@ internal sealed class ImportReadings(
             : FormattableString.Invariant($"{value.Value:0.######}{value.Converted:，折算0.######}{value.Total:，排放量0.######}").TrimStart('，')
                 + (value.Flag is null or "N" ? "" : $"（{ImportFlags.NameOf(value.Flag)}）");
 
-    // The record of the import says it for all its rows.
+    // Rows get no audit record of their own; the record of the import covers them all.
     private static Task<AuditRecord?> Nothing() => Task.FromResult<AuditRecord?>(null);
 }

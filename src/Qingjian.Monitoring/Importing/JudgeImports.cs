@@ -8,8 +8,8 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Importing;
 
-/// <summary>Judges the hours and days of imported files as those of packets are judged, and withdraws the verdicts on what was taken back. It works in
-/// rounds of a few hundred days of outlets, between which the values of loggers get their turn.</summary>
+/// <summary>Judges the hours and days of imported files in the same way as those of packets, and withdraws the verdicts on undone imports. It works in rounds
+/// of a few hundred outlet-days, between which the values of loggers get their turn.</summary>
 [Job("判定导入的监测数据")]
 internal sealed class JudgeImports(
     MonitoringDb db,
@@ -62,7 +62,7 @@ internal sealed class JudgeImports(
                 row.Time,
             })
             .ToListAsync(ct);
-        // What was never judged has nothing to withdraw.
+        // Outlets that were never judged have no verdicts to withdraw.
         var judged = await gateway
             .ImportedSpans.Where(span => outlets.Contains(span.OutletId) && span.Judged && span.LastDay >= first && span.FirstDay < until)
             .Select(span => span.OutletId)

@@ -7,7 +7,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Monitoring.Importing;
 
-/// <summary>Stores the rows of a file, and says which imports are to be judged or were taken back. <see cref="JudgeImports"/> does the rest.</summary>
+/// <summary>Stores the rows of a file, and marks imports as to be judged or as undone. <see cref="JudgeImports"/> does the rest.</summary>
 internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals live)
 {
     private readonly Dictionary<string, int> ranks = [];
@@ -81,7 +81,7 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
         live.Raise("imports");
     }
 
-    /// <summary>An import that is not judged itself may correct one that is.</summary>
+    /// <summary>An import that is not judged itself may correct one that is, so the overlapping spans are scheduled for judging.</summary>
     public Task Correct(string importId, CancellationToken ct) =>
         Again(
             Standing(importId)
@@ -147,7 +147,7 @@ internal sealed class KeepImported(GatewayDb db, ISources sources, LiveSignals l
         );
     }
 
-    // The version rises, so a run that is at these spans now does not write its progress over this.
+    // Increments the version, so that a run now working on these spans cannot overwrite this change with its progress.
     private Task<int> Again(
         IQueryable<ImportedSpan> spans,
         Action<Microsoft.EntityFrameworkCore.Query.UpdateSettersBuilder<ImportedSpan>> change,

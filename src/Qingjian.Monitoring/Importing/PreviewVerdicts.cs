@@ -10,7 +10,8 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Importing;
 
-/// <summary>Judges the rows of one file before they are stored, beside what loggers and earlier files say of the same days, and writes nothing.</summary>
+/// <summary>Judges the rows of one file before they are stored, together with the values of loggers and earlier files for the same days. Nothing is
+/// written.</summary>
 internal sealed class PreviewVerdicts(
     MonitoringDb db,
     Rulebook book,
@@ -77,7 +78,7 @@ internal sealed class PreviewVerdicts(
         var (outlet, day) = (law.Duties.Outlet, law.Duties.Day);
         var all = gather.Of(law, 0, 24, With(decisions, own, day));
         var hours = all.Values.SelectMany(list => list).ToDictionary(hour => (hour.Pollutant, hour.Start, hour.IsDayMean));
-        // Rows that wait are not taken, so the day is judged without them.
+        // Rows that wait for an answer about a flag are not imported, so the day is judged without them.
         var settled = own.Exists(row => row.Waits) ? gather.Of(law, 0, 24, With(decisions, own.FindAll(row => !row.Waits), day)) : all;
         var means = new Dictionary<string, Verdict?>();
         foreach (var factor in day < db.Today ? JudgeOutlet.DayFactors(law) : [])

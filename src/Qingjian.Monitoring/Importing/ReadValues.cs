@@ -7,9 +7,9 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Importing;
 
-/// <summary>What a row says of one factor.</summary>
-/// <param name="Title">Of the column of its measured value.</param>
-/// <param name="OpenFlag">Its flag, while nobody has said what that means.</param>
+/// <summary>The values that a row gives for one factor.</summary>
+/// <param name="Title">The title of the column of its measured value.</param>
+/// <param name="OpenFlag">Its unknown flag, until the user has said what it means.</param>
 internal sealed record ReadValue(string Code, string Title, ImportedValue Value, string? OpenFlag);
 
 /// <summary>Reads the values of a row: of each factor the measured and the converted one, its amount, and the flag that holds for it.</summary>
@@ -51,7 +51,7 @@ internal sealed class ReadValues
 
     /// <param name="row">As <see cref="Split"/> gave it.</param>
     /// <param name="inCells">The flags that it took out.</param>
-    /// <param name="named">The factor of a row that speaks of one alone; else empty.</param>
+    /// <param name="named">The factor of a row that holds only one factor; otherwise empty.</param>
     public List<ReadValue> Of(Cells cells, ImportRow row, Dictionary<int, string>? inCells, string named, OutletDuties duties, PeriodKind kind)
     {
         var filled = Enumerable
@@ -94,7 +94,7 @@ internal sealed class ReadValues
                 && ((same.Key.Length == 0 && word.Contains("折算", StringComparison.Ordinal)) || AllConverted(cells))
             )
                 value = value with { Value = null, Converted = value.Value };
-            // Platforms write nought where they have converted nothing.
+            // Platforms write zero where they have no converted value.
             if (value is { Value: >= 1, Converted: 0 })
             {
                 value = value with { Converted = null };
@@ -123,7 +123,7 @@ internal sealed class ReadValues
             ? cells.Doubt(Basis, SeriesFacts.TitleSaysConverted, ["实测值", "折算值"], "表头没有写各污染物的浓度是实测的还是折算的。") == "折算值"
             : cells.Choice(Basis, [("实测值", false), ("折算值", true)], false);
 
-    // A unit that is stated for a whole row or sheet is that of its concentrations. Below the same heading may stand who sent the table.
+    // A unit stated for a whole row or sheet applies to its concentrations. The same heading may instead name the sender of the table.
     private static string UnitBeside(Cells cells, bool oneFactor, string own) =>
         (oneFactor, cells.Text(Unit)) switch
         {
@@ -134,21 +134,21 @@ internal sealed class ReadValues
                 : "",
         };
 
-    // The flags that hold for other factors than the one that they stand behind, by the title of each such factor.
+    // The flags that also apply to factors other than the one they follow, by the title of each such factor.
     private ILookup<string, string> SharedFlags(Cells cells) =>
         (
             from said in cells.Text(Reach).Split('；', StringSplitOptions.RemoveEmptyEntries)
             let both = said.Split(SeriesFacts.Behind)
             where both.Length == 2 && columns.Any(column => column.Title == TitleOf(both[0], FactorPart.Flag))
             let flag = cells.Text(TitleOf(both[0], FactorPart.Flag))
-            // While it says 正常, it does not matter of whom.
+            // While the flag is 正常, it does not matter which factors it applies to.
             where flag is not ("" or "N" or "正常")
             where cells.Doubt(Reach, said, [$"只管{both[0]}", $"也管{both[1]}"], "看不出这一列标记管几个因子。")?.StartsWith('也') == true
             from other in both[1].Split('、')
             select (other, flag)
         ).ToLookup(each => each.other, each => each.flag);
 
-    // What a person has set wins. Else the first flag counts that is not 正常: an instrument works well while its plant stands still.
+    // A manual flag takes precedence. Otherwise the first flag that is not 正常 counts, because an instrument can be working normally while its plant is stopped.
     private static (string? Flag, string? Open) FlagOf(Cells cells, string manual, List<string> others)
     {
         var said = (string?)null;
@@ -164,7 +164,7 @@ internal sealed class ReadValues
 
     private static decimal? Concentration(Cells cells, string title, string code, string unit, string beside)
     {
-        // pH stands below the unit of its neighbours, and a tonne of waste water is a cubic metre.
+        // pH may be listed under the unit of neighbouring columns, and a tonne of waste water counts as a cubic metre.
         var value = cells.Measured(
             title,
             unit,
@@ -178,7 +178,7 @@ internal sealed class ReadValues
         return null;
     }
 
-    // An amount an hour is the amount of that hour.
+    // An amount per hour is taken as the amount of that hour.
     private static decimal? Amount(Cells cells, string title, string code, PeriodKind kind)
     {
         var per =
@@ -194,7 +194,7 @@ internal sealed class ReadValues
     private static string AsVolume(string unit, string code) =>
         code == WaterFlow && unit.Split('/') is ["t", .. var rest] ? string.Join('/', ["m3", .. rest]) : unit;
 
-    // A rate that was converted has no end of decimals.
+    // Rounds the long decimals that a unit conversion can produce.
     private static decimal? Short(decimal? value) =>
         value is { Scale: > Decimals } figure && Math.Abs(figure) > 0.001m ? decimal.Round(figure, Decimals) : value;
 }

@@ -4,7 +4,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Monitoring.Importing;
 
-/// <summary>What a column says of its factor.</summary>
+/// <summary>Which value of its factor a column holds.</summary>
 internal enum FactorPart
 {
     Value,
@@ -13,7 +13,7 @@ internal enum FactorPart
     Hours,
     Flag,
 
-    /// <summary>A person has set it, and it outranks the flag of the instrument.</summary>
+    /// <summary>A flag set by a person, which takes precedence over the flag of the instrument.</summary>
     ManualFlag,
 }
 
@@ -94,7 +94,7 @@ internal static class SeriesColumns
         ];
     }
 
-    /// <summary>Title of the column that says something of a factor.</summary>
+    /// <summary>The title of the column that holds the given part of a factor.</summary>
     /// <param name="title">Title of the factor's measured value; <see cref="Value"/> in a table with a row for each factor.</param>
     public static string TitleOf(string title, FactorPart part) =>
         part switch
@@ -104,7 +104,8 @@ internal static class SeriesColumns
             _ => (title == Value ? "" : title) + Suffixes[(int)part],
         };
 
-    /// <summary>The other way round: the title of the factor's measured value, and what the column says of it. Null for a column of no factor.</summary>
+    /// <summary>The inverse of TitleOf: the title of the factor's measured value, and the part that the column holds. Null for a column that belongs to no
+    /// factor.</summary>
     public static (string Factor, FactorPart Part)? FactorOf(string column)
     {
         if (
@@ -151,7 +152,7 @@ internal static class SeriesColumns
     /// <summary>Only pollutants of gas are converted.</summary>
     public static bool IsConverted(string code) => HasAmount(code) && code != GasFlow && !code.StartsWith('w');
 
-    // Temperature, oxygen and the like have none.
+    // Temperature, oxygen and the like have no emitted amount.
     private static bool HasAmount(string code) => Pollutants.Find(code) is not { Unit: "" or "%" or "degC" or "kPa" or "m/s" };
 
     private static IEnumerable<FactorPart> PartsOf(string code)

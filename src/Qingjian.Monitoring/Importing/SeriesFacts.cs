@@ -6,17 +6,17 @@ namespace Qingjian.Monitoring.Importing;
 /// <summary>What the text around an export, and the order of its columns, say of the values in all its rows.</summary>
 internal static partial class SeriesFacts
 {
-    /// <summary>Stands for the meaning of concentrations until a person has said which it is.</summary>
+    /// <summary>A placeholder for whether concentrations are measured or converted, until the user has chosen.</summary>
     public const string TitleSaysConverted = "标题写着“折算”";
 
-    /// <summary>Stands between the factor that has a flag and those to its left that have none.</summary>
+    /// <summary>Separates the factor that has a flag from the factors to its left that have none.</summary>
     public const string Behind = "后面的标记，前面还有";
 
     public static void Add(Dictionary<string, string> facts, SheetHints hints)
     {
         if (hints.HeadingOf(Owners.OutletTitle) is null && hints.Texts.Select(CodeIn).FirstOrDefault(code => code is not null) is { } outlet)
             facts[Owners.OutletTitle] = facts.GetValueOrDefault(Owners.OutletTitle) is { } named && CodeIn(named) is null ? $"{outlet} {named}" : outlet;
-        // A number above all factors. Where the title names another, both stand in the question.
+        // An outlet number in a heading above all factors. If the title names another outlet, the question to the user shows both.
         if (hints.HeadingOf(Owners.OutletTitle) is null && CodeIn(string.Join(' ', hints.Headings.Select(heading => heading.Title))) is { } above)
             facts[Owners.OutletTitle] = facts.GetValueOrDefault(Owners.OutletTitle) is { } said && CodeIn(said) != above ? $"{above} {said}" : above;
         var units = hints.Texts.SelectMany(text => UnitSaid().Matches(UserInput.Narrow(text))).Select(found => found.Groups["unit"].Value).Distinct().ToList();
@@ -32,7 +32,7 @@ internal static partial class SeriesFacts
             facts[Reach] = shared;
     }
 
-    /// <summary>The one number of an outlet that a text holds.</summary>
+    /// <summary>The outlet number in a text; null unless there is exactly one.</summary>
     public static string? CodeIn(string text) =>
         OutletCode().Matches(UserInput.Narrow(text)).Select(code => code.Value.ToUpperInvariant()).Distinct().ToList() is [var one] ? one : null;
 

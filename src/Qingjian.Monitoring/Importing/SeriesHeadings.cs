@@ -4,7 +4,8 @@ using static Qingjian.Monitoring.Importing.SeriesColumns;
 
 namespace Qingjian.Monitoring.Importing;
 
-/// <summary>Reads the headings of a platform's export. A heading counts only if each of its words is known: 氧量 is part of 化学需氧量, and is oxygen.</summary>
+/// <summary>Reads the headings of a platform's export. A heading counts only if each of its words is known: 氧量 means oxygen, but is also part of
+/// 化学需氧量.</summary>
 internal sealed partial class SeriesHeadings(IReadOnlyList<TemplateColumn> columns, FactorWords words)
 {
     // Flow and temperature are of water or of gas, as the other columns say.
@@ -47,7 +48,8 @@ internal sealed partial class SeriesHeadings(IReadOnlyList<TemplateColumn> colum
         var found = headings.Select(Plain).ToList();
         var groups = new string?[headings.Count];
         var read = headings.Select((levels, at) => found[at] is null ? OfFactor(levels, out groups[at]) : null).ToList();
-        // A heading above the factors that is not known may be a title. Where it parts them, it may name an outlet or a stage.
+        // An unknown heading above the factors may be just a title. If it divides them into groups, it may name an outlet or a stage, so those columns are not
+        // recognised.
         if (groups.Where((_, at) => read[at]?.Code is not null).Distinct().Where(group => group != "").Skip(1).Any())
             read = [.. read.Select((each, at) => groups[at] is { Length: > 0 } ? null : each)];
         var media = read.Select(each => each?.Code).Where(code => code is not (null or Flow or Temperature)).Select(code => code![0]).Distinct().ToList();
@@ -78,7 +80,7 @@ internal sealed partial class SeriesHeadings(IReadOnlyList<TemplateColumn> colum
         return Single(found.ConvertAll(title => title is null or IExportKind.NotNeeded || columns.Any(column => column.Title == title) ? title : null));
     }
 
-    // Columns that speak of no factor. 单位 below a factor is that factor's, and no column of the row.
+    // Recognises columns that belong to no factor. 单位 below a factor is that factor's unit, not a column of the row.
     private string? Plain(IReadOnlyList<string> levels)
     {
         if (levels is not [.., var last])
@@ -98,8 +100,8 @@ internal sealed partial class SeriesHeadings(IReadOnlyList<TemplateColumn> colum
                 ?.Title;
     }
 
-    // The lowest heading that names a factor counts, and all below it must only say which of its values this is. Those above it may say so too.
-    // The group is a heading above it that is not known; it is empty below one that is known to say nothing, and null below none.
+    // The lowest heading that names a factor counts. Headings below it must only say which of the factor's values this is; those above it may say so too. The
+    // group is an unknown heading above the factor; it is empty under a heading known to be meaningless, and null under none.
     private (string? Code, FactorPart Part)? OfFactor(IReadOnlyList<string> levels, out string? group)
     {
         group = null;
@@ -138,7 +140,7 @@ internal sealed partial class SeriesHeadings(IReadOnlyList<TemplateColumn> colum
         return Signs().Replace(string.Concat(plain), "").ToUpperInvariant();
     }
 
-    /// <summary>Whether a heading says 状态 or the like, and not of what.</summary>
+    /// <summary>Whether a heading says 状态 or the like without naming a factor.</summary>
     public static bool IsBareFlag(string heading) => Aspect().Replace(Bare().Replace(WithoutUnit(heading), ""), "").Length == 0;
 
     /// <summary>The name in a cell that names a factor, such as 氮氧化物(折算); null where something else stands beside it that may change its meaning.</summary>
@@ -171,7 +173,7 @@ internal sealed partial class SeriesHeadings(IReadOnlyList<TemplateColumn> colum
             : FactorPart.Value;
     }
 
-    // 状态 speaks of the factor to its left, unless it is the only flag and stands before or behind all factors.
+    // A 状态 column belongs to the factor on its left, unless it is the only flag and comes before or after all factors.
     private static void GiveFlags(List<(string? Code, FactorPart Part)?> read, IReadOnlyList<IReadOnlyList<string>> headings)
     {
         var named = read.Index().Where(each => each.Item?.Code is not null).Select(each => each.Index).ToList();
@@ -185,13 +187,13 @@ internal sealed partial class SeriesHeadings(IReadOnlyList<TemplateColumn> colum
                     read[at] = (code, part);
                 else if (at < named[^1])
                     read[at] = null;
-            // Where one of several like headings has no factor to its left, they follow another order.
+            // If one of several identical flag headings has no factor to its left, they follow some other order, so none of them is assigned.
             foreach (var at in alike.Where(same => named.Count > 0 && same.Any(at => read[at]?.Code is null)).SelectMany(same => same))
                 read[at] = null;
         }
     }
 
-    // Of two columns that name one thing the first will do. Of two that give one value, a person has to choose.
+    // Of two columns that name the same thing, the first is used. Of two that give the same value, the user has to choose.
     private static List<string?> Single(List<string?> found)
     {
         if (found.FindAll(title => title == At).Count > 1 && !found.Contains(Beside))

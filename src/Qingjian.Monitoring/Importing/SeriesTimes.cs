@@ -7,10 +7,10 @@ namespace Qingjian.Monitoring.Importing;
 /// <summary>The periods of an export: 2024-03-05 07, 00～01 below a day, hours from 1 to 24, numbered minutes.</summary>
 internal static partial class SeriesTimes
 {
-    /// <summary>Stands for the kind of values that all lie at midnight, until a person has said which they are.</summary>
+    /// <summary>A placeholder for the kind when all values are at midnight, until the user has said which kind they are.</summary>
     private const string OnlyMidnights = "每天只有0点的值";
 
-    /// <summary>Begins what stands for the kind where the title names another period than the times show.</summary>
+    /// <summary>The prefix of the placeholder for the kind when the title names a different period than the times show.</summary>
     private const string TitleSays = "标题写着";
 
     private static readonly (string, PeriodKind)[] Kinds =
@@ -126,7 +126,7 @@ internal static partial class SeriesTimes
                 : null;
         if (cells.Moment(At, Beside) is not { } at)
             return null;
-        // Midnight is an hour where its time was written.
+        // Midnight counts as an hour value if its time of day was written out.
         var kind =
             said != default ? said
             : at.TimeOfDay == TimeSpan.Zero && beside.Length == 0 && !UserInput.HasClock(text) ? PeriodKind.Day
@@ -148,7 +148,7 @@ internal static partial class SeriesTimes
         return Kinds.FirstOrDefault(each => each.Item1 == chosen).Item2;
     }
 
-    // One day is stated, and the rows lie on two.
+    // The day offset of a row when the table states one day but its rows span two.
     private static int DaysOn(Cells cells, Match clock)
     {
         var typed = cells.Text(Crossing);
@@ -201,7 +201,7 @@ internal static partial class SeriesTimes
         return null;
     }
 
-    // The one day or month that a text names. When a table was printed is no day of its values.
+    // The single day or month that a text names. The date on which the table was printed is ignored.
     private static string? DayIn(string text) =>
         Dated()
             .Matches(Printed().Replace(UserInput.Narrow(text), ""))

@@ -5,11 +5,11 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Monitoring.Importing;
 
-/// <summary>What one value of a row comes to.</summary>
-/// <param name="Title">Of the column of its measured value.</param>
+/// <summary>The verdict on one value of a row.</summary>
+/// <param name="Title">The title of the column of its measured value.</param>
 internal sealed record ValueSaid(string Title, ValueVerdict Verdict, string Text);
 
-/// <summary>Counts what the values of a file would be judged as, and keeps as much in words as a page shows.</summary>
+/// <summary>Counts the verdicts that the values of a file would get, and keeps as many texts as a page shows.</summary>
 internal sealed class VerdictTally
 {
     private const int MaxRows = 2_000,
@@ -29,7 +29,7 @@ internal sealed class VerdictTally
             remarks.Add(text);
     }
 
-    /// <summary>A value with an unexplained flag comes as a valid one.</summary>
+    /// <summary>Judges and counts an hour value. A value with an unexplained flag is passed in as valid.</summary>
     public ValueSaid Hour(ReadValue value, HourValue hour, OutletLaw law, string outlet)
     {
         var (brief, name) = (Judge.BriefHour(hour, law.Rules), law.NameOf(value.Code));
@@ -70,7 +70,7 @@ internal sealed class VerdictTally
         };
     }
 
-    /// <summary>Of a day mean that stands in the file.</summary>
+    /// <summary>The verdict on a day mean that the file contains.</summary>
     /// <param name="judged">Its factor has a limit for days, and the day is over.</param>
     /// <param name="verdict">As <see cref="Day"/> gave it.</param>
     public static ValueSaid OfMean(ReadValue value, bool judged, Verdict? verdict, string name) =>

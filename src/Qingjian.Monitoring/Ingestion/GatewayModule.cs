@@ -108,7 +108,7 @@ public static class GatewayModule
             services.AddHostedService(all => all.GetRequiredService<KnowDeviceFlags>());
             services.AddHostedService(all => all.GetRequiredService<LoadAddresses>());
             services.AddHostedService(all => all.GetRequiredService<KeepLinks>());
-            // They end in the other order: the gateway, the filling, and then the others are told.
+            // These services stop in reverse order: first the gateway, then the filling of lanes, and then the other programs are notified.
             services.AddHostedService(all => all.GetRequiredService<Colleagues>());
             services.AddHostedService<ShareLinks>().AddHostedService<HoldLanes>().AddHostedService<FillLanes>();
             services.AddHostedService(all => all.GetRequiredService<GatewayService>());
@@ -122,12 +122,12 @@ public static class GatewayModule
         return services;
     }
 
-    /// <summary>Waits while another session writes the packets or readings of this house: with PostgreSQL that of a program whose machine lost
-    /// power lives on for a minute. Programs of a cluster wait only for one that serves alone.</summary>
-    /// <param name="services">Of the program.</param>
-    /// <param name="say">Told once, in Chinese, when there is something to wait for.</param>
+    /// <summary>Waits while another session writes the packets or readings of this installation: with PostgreSQL the session of a program whose machine lost
+    /// power stays open for a minute. Programs of a cluster wait only for a program that runs standalone.</summary>
+    /// <param name="services">The program's services.</param>
+    /// <param name="say">Called once with a Chinese message when the program has to wait.</param>
     /// <param name="ct">Cancels.</param>
-    /// <exception cref="UnfitStoreException">It is written still: another program runs.</exception>
+    /// <exception cref="UnfitStoreException">The store is still being written, because another program is running.</exception>
     public static async Task WaitForStores(this IServiceProvider services, Action<string> say, CancellationToken ct)
     {
         var database = services.GetRequiredService<MainDatabase>();

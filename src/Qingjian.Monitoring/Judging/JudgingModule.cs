@@ -106,7 +106,7 @@ public static class JudgingModule
         where TSheet : class, IRuleSheet =>
         services.AddScoped<TSheet>().AddScoped<IImportKind>(all => ActivatorUtilities.CreateInstance<RuleImport>(all, all.GetRequiredService<TSheet>()));
 
-    /// <summary>Gives the rules that were put in force while the house ran to the law; once at start, after the migrations.</summary>
+    /// <summary>Adds the rules that were put in force at run time to the law; once at start, after the migrations.</summary>
     public static Task RecallRules(this IServiceProvider services, CancellationToken ct) => services.GetRequiredService<EnactedDrafts>().Renew(ct);
 
     /// <summary>Confirms the shipped standards of the demo city's outlets.</summary>

@@ -9,7 +9,7 @@ using Qingjian.Monitoring.Judging.Unjudged;
 
 namespace Qingjian.Monitoring.Judging;
 
-/// <summary>How the rows of this wing lie in the tables.</summary>
+/// <summary>How the entities of this feature map to tables.</summary>
 internal static class JudgingTables
 {
     public static void Map(ModelBuilder model)

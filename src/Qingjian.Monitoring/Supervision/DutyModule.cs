@@ -4,10 +4,10 @@ using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Monitoring.Supervision;
 
-/// <summary>值守: roster, alarm board and handover of the 24-hour desk.</summary>
+/// <summary>值守: roster, alarm board and handover of the 24-hour watch.</summary>
 public static class DutyModule
 {
-    /// <summary>Registers the desk. Needs supervision.</summary>
+    /// <summary>Registers the services of the 24-hour watch. Needs supervision.</summary>
     public static IServiceCollection AddDuty(this IServiceCollection services)
     {
         services.AddOptions<DutyOptions>().BindChecked("Duty").ValidateOnStart();
@@ -18,8 +18,8 @@ public static class DutyModule
         return services.AddRecurring<TellUnattended>(TimeSpan.FromMinutes(1)).AddRecurring<ClipEvents>(TimeSpan.FromMinutes(1));
     }
 
-    /// <summary>Puts people on the demo city's desk; does nothing where a roster is there.</summary>
-    /// <param name="services">Of the house.</param>
+    /// <summary>Puts people on the demo city's 24-hour watch; does nothing where a roster exists.</summary>
+    /// <param name="services">The program's services.</param>
     /// <param name="division">Division code of the city.</param>
     /// <param name="ct">Cancels.</param>
     public static async Task SeedDutyRoster(this IServiceProvider services, string division, CancellationToken ct)
@@ -28,7 +28,7 @@ public static class DutyModule
         await scope.ServiceProvider.GetRequiredService<DemoRoster>().Run(division, ct);
     }
 
-    /// <summary>Maps the desk's endpoints.</summary>
+    /// <summary>Maps the endpoints of the 24-hour watch.</summary>
     public static void MapDuty(this IEndpointRouteBuilder app)
     {
         var duty = app.MapGroup("/api/duty").WithTags("duty");

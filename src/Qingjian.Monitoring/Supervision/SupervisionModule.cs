@@ -17,7 +17,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision;
 
-/// <summary>Supervision orders and cards that follow from what was judged, and those who tell of the rest.</summary>
+/// <summary>Supervision orders and cards that follow from the verdicts, and the jobs that report other events.</summary>
 public static class SupervisionModule
 {
     /// <summary>Registers orders and cards. Needs judging and Registry.</summary>

@@ -5,7 +5,7 @@ using Qingjian.Monitoring.Supervision.Rejudging;
 
 namespace Qingjian.Monitoring.Supervision;
 
-/// <summary>How the rows of this wing lie in the tables.</summary>
+/// <summary>How the entities of this feature map to tables.</summary>
 internal static class SupervisionTables
 {
     public static void Map(ModelBuilder model)

@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Files;
 /// <summary>Bytes of a file that are replaced when it is shown.</summary>
 /// <param name="At">Offset of the first.</param>
 /// <param name="Length">How many.</param>
-/// <param name="Fill">What stands in their place.</param>
+/// <param name="Fill">The byte that replaces them.</param>
 internal sealed record Blank(long At, int Length, byte Fill);
 
 /// <summary>Reads a file with some of its bytes replaced. Its length stays, so every offset inside it still holds.</summary>

@@ -2,8 +2,8 @@ using System.Buffers.Binary;
 
 namespace Qingjian.Platform.Files;
 
-/// <summary>Finds where a photo or film says at which place and by whom it was made: Exif, XMP, and the position of a film as ISO 6709 text or 3GPP box.
-/// It looks through all bytes, because telephones put further pictures and films inside a photo.</summary>
+/// <summary>Finds the bytes in which a photo or video records where and by whom it was made: Exif, XMP, and the position of a video as ISO 6709 text or 3GPP
+/// box. It scans all bytes, because phones embed further pictures and videos inside a photo.</summary>
 internal static partial class EmbeddedPosition
 {
     private const int Window = 1 << 20,
@@ -13,13 +13,13 @@ internal static partial class EmbeddedPosition
 
     private const ushort GpsDirectory = 0x8825;
 
-    // Artist, copyright, and the author as Windows writes him.
+    // The tags for artist, copyright, and the author as Windows writes it.
     private static readonly ushort[] Owner = [0x013B, 0x8298, 0x9C9D];
 
     // Bytes of one value, by its type.
     private static readonly int[] Sizes = [1, 1, 1, 2, 4, 8, 1, 1, 2, 4, 8, 4, 8];
 
-    /// <param name="content">The bytes, which can be sought in.</param>
+    /// <param name="content">A seekable stream of the file.</param>
     public static List<Blank> Find(Stream content)
     {
         var (blanks, finds) = (new HashSet<Blank>(), 0);
@@ -48,7 +48,7 @@ internal static partial class EmbeddedPosition
                 var entries = Entries(directory);
                 foreach (var (inner, value) in entries)
                     yield return ValueOf(inner, value);
-                // An empty directory without a successor.
+                // Leaves an empty directory without a successor.
                 yield return new(start + directory, entries.Count == 0 ? 0 : 2 + (entries.Count * EntryBytes), 0);
             }
             else if (Owner.Contains((ushort)Number(entry, 0, 2)))
@@ -74,7 +74,7 @@ internal static partial class EmbeddedPosition
                 ]
                 : [];
 
-        // Up to four bytes lie in the entry itself.
+        // A value of up to four bytes is stored in the entry itself.
         Blank ValueOf(long at, byte[] entry) =>
             Sizes.ElementAtOrDefault((int)Number(entry, 2, 2)) * Number(entry, 4, 4) is var length and > 4
                 ? new(start + Number(entry, 8, 4), (int)Math.Min(length, 1024), 0)

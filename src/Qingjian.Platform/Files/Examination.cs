@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Files;
 /// <summary>Opens a file with the reader of its kind.</summary>
 internal static class Examination
 {
-    /// <param name="content">The bytes, which can be sought in.</param>
+    /// <param name="content">A seekable stream of the file.</param>
     /// <param name="type">Media type as <see cref="FileKinds"/> found it.</param>
     public static Outcome<MediaFacts> Of(Stream content, string type)
     {

@@ -15,7 +15,7 @@ internal static class FileEndpoints
     public static void Map(IEndpointRouteBuilder app)
     {
         var files = app.MapGroup("/api/files").WithTags("files");
-        // Beside the file a form has its borders.
+        // Besides the file, a multipart form contains its boundaries.
         files.MapPost("/", Save).Requires(Permission.SignedIn).DisableAntiforgery().WithMetadata(new FileSizeLimit(FileKinds.Max)).WithSummary("上传文件");
         files.MapGet("/{id}", Open).Requires(Permission.SignedIn).WithSummary("下载文件");
         files.MapGet("/{id}/about", About).Requires(Permission.SignedIn).WithSummary("文件的名称、大小和摘要");

@@ -1,19 +1,19 @@
 namespace Qingjian.Platform.Files;
 
-/// <summary>The files that can be attached: what the page offers, the store takes and the server hands out again. The first bytes decide; the name tells
-/// apart what has the same ones.</summary>
+/// <summary>The kinds of files that can be attached: what the page offers, the store accepts and the server hands out again. The first bytes decide the kind;
+/// the name distinguishes kinds that begin with the same bytes.</summary>
 public static class FileKinds
 {
-    /// <summary>Largest attachment in bytes: about a minute of film of a telephone.</summary>
+    /// <summary>Largest attachment in bytes: about a minute of phone video.</summary>
     public const long Max = 100L << 20;
 
-    /// <summary>Largest file in bytes that comes in parts: the most that the card of a recorder holds in one.</summary>
+    /// <summary>Largest file in bytes that is uploaded in parts: the most that a recorder's memory card holds in one file.</summary>
     public const long MaxInParts = 4L << 30;
 
     /// <summary>Media type of a file that was kept although it is of no known kind.</summary>
     public const string Unknown = "application/octet-stream";
 
-    /// <summary>Bytes that tell the kind: a transport stream shows itself by its third packet.</summary>
+    /// <summary>The number of leading bytes that identify the kind. A transport stream is recognised by its third packet.</summary>
     internal const int Head = 400;
 
     private const string Ebml = "1A45DFA3";
@@ -91,7 +91,7 @@ public static class FileKinds
     /// <param name="Marks">How such a file begins; none for text.</param>
     private sealed record Kind(string Type, string[] Endings, string[] Marks)
     {
-        /// <summary>Others begin alike: the name has to say it.</summary>
+        /// <summary>Other kinds begin with the same bytes, so the file name must confirm this one.</summary>
         public bool ByName { get; init; }
 
         public bool Fits(ReadOnlySpan<byte> head)

@@ -5,11 +5,11 @@ using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Platform.Files;
 
-/// <summary>The parts of long uploads, on the disk of the house until they are joined; those of a cluster in its database. An upload is named by 32 to
-/// 96 lower-case hexadecimal digits; any other name is an <see cref="ArgumentException"/>.</summary>
+/// <summary>The parts of long uploads, stored on the installation's disk until they are joined; in a cluster, in its database. An upload is named by 32 to 96
+/// lower-case hexadecimal digits; any other name is an <see cref="ArgumentException"/>.</summary>
 public sealed class FileParts
 {
-    /// <summary>Name of their folder in the data folder. No backup holds it: whoever sends the parts still has them.</summary>
+    /// <summary>Name of the parts folder in the data folder. Backups leave it out, because the sender still has the parts.</summary>
     public const string Folder = "parts";
 
     /// <summary>An upload that got no part for so long is removed.</summary>
@@ -22,7 +22,7 @@ public sealed class FileParts
     internal FileParts(string dataFolder, TimeProvider clock, SharedParts? shared = null) =>
         (root, this.clock, this.shared) = (Path.Combine(dataFolder, Folder), clock, shared);
 
-    /// <summary>Keeps a part; it is on the disk when this returns. A part that is sent again takes the place of the first.</summary>
+    /// <summary>Stores a part; it is on the disk when this returns. A part that is sent again replaces the earlier copy.</summary>
     /// <param name="upload">Name of the upload.</param>
     /// <param name="index">From 0.</param>
     /// <param name="bytes">The whole part.</param>
@@ -119,7 +119,7 @@ public sealed class FileParts
         }
         catch (IOException)
         {
-            // Gone already, or a late part has just come: that one goes with the abandoned.
+            // The folder is already gone, or a late part has just arrived; that part is removed later with the abandoned uploads.
         }
     }
 
@@ -131,7 +131,7 @@ public sealed class FileParts
             : throw new ArgumentException("An upload is named by 32 to 96 lower-case hexadecimal digits.", nameof(upload));
 }
 
-/// <summary>Removes the parts of uploads that nobody went on with.</summary>
+/// <summary>Removes the parts of abandoned uploads.</summary>
 [Job("清除没有传完的文件", InEach = NodeRoles.Web)]
 internal sealed class ForgetAbandonedParts(FileParts parts) : IRecurringJob
 {

@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files;
 
-/// <summary>Who opens a stored file: see <see cref="Attachments"/>.</summary>
+/// <summary>Decides who may open a stored file: see <see cref="Attachments"/>.</summary>
 internal sealed class FileReaders(PlatformDb db, IEnumerable<AttachedTo> attached, IEnumerable<EnteredBy> entering, IServiceProvider scope)
 {
     /// <summary>The file of an id, if the caller may open it.</summary>
@@ -30,11 +30,12 @@ internal sealed class FileReaders(PlatformDb db, IEnumerable<AttachedTo> attache
         return false;
     }
 
-    // What one of an enterprise's people uploads is the enterprise's: another signs for it. The person stays its reader only while he works there.
+    // A file uploaded by an enterprise's user belongs to the enterprise, because a colleague may sign for it. The uploader can read it only while working
+    // there.
     private bool IsOwn(StoredFile file) =>
         db.Caller.EnterpriseId is not null ? file.EnterpriseId is not null && db.ScopeEnterprises.Contains(file.EnterpriseId) : db.Caller.Is(file.By);
 
-    // An entry of an earlier version has the digest alone; it cannot mean a file that came after it.
+    // An evidence entry of an earlier version has only the digest, so it cannot refer to a file uploaded after the entry.
     private async Task<bool> IsEntered(StoredFile file, CancellationToken ct)
     {
         var area = db.Caller.Division;

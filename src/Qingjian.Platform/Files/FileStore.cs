@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files;
 
-/// <summary>A kept file: original bytes under their SHA-256, never changed; the sent name is data only.</summary>
+/// <summary>A stored file: the original bytes under their SHA-256, never changed. The name as sent is only data.</summary>
 [TamperEvident("file", nameof(Id))]
 public sealed class StoredFile : IDivisionScoped, IOfEnterprise
 {
@@ -40,10 +40,10 @@ public sealed class StoredFile : IDivisionScoped, IOfEnterprise
     public DateTimeOffset At { get; init; }
 }
 
-/// <summary>Keeps files by content. Types are decided by content against the list of <see cref="FileKinds"/>.</summary>
+/// <summary>Stores files by content. Types are detected from the content, using the list in <see cref="FileKinds"/>.</summary>
 public sealed class FileStore
 {
-    /// <summary>Kind of the act that stores a file, and how its line in the audit trail begins.</summary>
+    /// <summary>Kind of the action that stores a file, and how its entry in the audit log begins.</summary>
     internal const string Stored = "file.store",
         StoredLine = "上传文件 ";
 
@@ -70,8 +70,8 @@ public sealed class FileStore
     public Task<Outcome<StoredFile>> Save(Stream content, string name, string division, string? enterpriseId, long max, CancellationToken ct) =>
         Save(content, name, division, enterpriseId, max, static _ => null, ct);
 
-    /// <summary>The same for a place that takes only some kinds: <paramref name="unwanted"/> is asked with the media type that the content has, and of what it
-    /// refuses nothing is kept.</summary>
+    /// <summary>Stores a file where only some kinds are accepted: <paramref name="unwanted"/> is called with the media type of the content, and nothing is
+    /// stored if it refuses.</summary>
     public Task<Outcome<StoredFile>> Save(
         Stream content,
         string name,
@@ -99,7 +99,7 @@ public sealed class FileStore
     /// <param name="content">The bytes, read once.</param>
     /// <param name="name">Name as sent.</param>
     /// <param name="division">Division of the object it belongs to.</param>
-    /// <param name="sha256">Hexadecimal SHA-256 that the sender took; null where he could take none.</param>
+    /// <param name="sha256">Hexadecimal SHA-256 that the sender calculated; null if the sender could not.</param>
     /// <param name="ct">Cancels.</param>
     public Task<Outcome<StoredFile>> Keep(Stream content, string name, string division, string? sha256, CancellationToken ct) =>
         Take(
@@ -115,7 +115,7 @@ public sealed class FileStore
             ct
         );
 
-    /// <summary>Opens a file as a viewer would: a picture is decoded, the container of a film or sound is walked to its end. A document has
+    /// <summary>Opens a file as a viewer would: a picture is decoded, and a video or audio container is parsed to its end. A document has
     /// <see cref="MediaFacts.None"/>. Refuses with <c>file-cut</c>, <c>file-no-index</c>, <c>file-hollow</c>, <c>file-damaged</c>, <c>file-empty</c>,
     /// <c>file-kind</c> or <c>picture-too-large</c>.</summary>
     public Outcome<MediaFacts> Examine(StoredFile file)
@@ -124,8 +124,8 @@ public sealed class FileStore
         return Examination.Of(content, file.Type);
     }
 
-    /// <summary>Files by id that the caller may attach to something, or that a thing names which he has read: those that he may open
-    /// (<see cref="Attachments"/>) and, for the house and those who work on cases, what a colleague uploaded in their area.</summary>
+    /// <summary>Files by id that the caller may attach to something, or that an entity he has read refers to: those that he may open
+    /// (<see cref="Attachments"/>) and, for the system user and those who work on cases, what a colleague uploaded in their area.</summary>
     public async Task<IReadOnlyList<StoredFile>> Find(IReadOnlyCollection<string> ids, CancellationToken ct)
     {
         var byArea = db.Caller.Role is null || db.Caller.EnterpriseId is not null || db.Caller.May(Permission.ReadCases);
@@ -146,11 +146,11 @@ public sealed class FileStore
             ? null
             : Refusal.OfField("no-file", "fileIds", "没有找到上传的文件，请重新上传。");
 
-    /// <summary>Files that the caller may see through a thing that names them, wherever they were uploaded; oldest first.</summary>
+    /// <summary>Files that the caller may see through an entity that refers to them, wherever they were uploaded; oldest first.</summary>
     public async Task<IReadOnlyList<StoredFile>> FindNamed(IReadOnlyCollection<string> ids, CancellationToken ct) =>
         await db.Files.IgnoreQueryFilters().AsNoTracking().Where(f => ids.Contains(f.Id)).OrderBy(f => f.At).ToListAsync(ct);
 
-    /// <summary>Files that acts on some objects entered into the evidence log, each with the id of its object, wherever they were uploaded. The caller
+    /// <summary>Files that actions on the given objects entered into the evidence log, each with the id of its object, wherever they were uploaded. The caller
     /// has checked the objects.</summary>
     public async Task<IReadOnlyList<(string ObjectId, StoredFile File)>> EnteredBy(
         IReadOnlyCollection<(string Type, string Id)> objects,
@@ -172,8 +172,8 @@ public sealed class FileStore
         return [.. found.DistinctBy(each => each.file.Sha256).Select(each => (each.ObjectId, each.file))];
     }
 
-    /// <summary>Ids of all uploads that were <see cref="AuditRecord.AttachFile">handed in</see> to some objects. An entry of an earlier version has the digest alone:
-    /// of equal files it means the last that the same person had uploaded by then, else the last of anybody.</summary>
+    /// <summary>Ids of all uploads that were <see cref="AuditRecord.AttachFile">handed in</see> to the given objects. An entry of an earlier version has only
+    /// the digest: among identical files it refers to the last that the same person had uploaded by then, otherwise to the last that anybody had.</summary>
     public async Task<IReadOnlyList<string>> HandedTo(IReadOnlyCollection<(string Type, string Id)> objects, CancellationToken ct)
     {
         var (types, ids) = (objects.Select(each => each.Type).Distinct().ToList(), objects.Select(each => each.Id).ToList());
@@ -193,21 +193,22 @@ public sealed class FileStore
     /// <summary>Opens the original bytes.</summary>
     public Stream Open(StoredFile file) => Open(file.Sha256) ?? throw new FileNotFoundException($"The content {file.Sha256} is missing.");
 
-    /// <summary>Opens the bytes as people are shown them: those of an informant's photo or film without its position.</summary>
+    /// <summary>Opens the bytes for display: an informant's photo or video comes without its position.</summary>
     public Stream OpenShown(StoredFile file) => BlankedStream.Over(Open(file), InformantFile.BlanksOf(db, file.Id));
 
-    /// <summary>Whether the content of a digest lies in the store and still has that digest.</summary>
+    /// <summary>Whether the content with this digest is in the store and still matches the digest.</summary>
     public async Task<bool> IsWhole(string sha256, CancellationToken ct)
     {
         await using var content = Open(sha256);
         return content is not null && Convert.ToHexStringLower(await SHA256.HashDataAsync(content, ct)) == sha256;
     }
 
-    /// <summary>Answers a file that the caller may see through a thing that names it, wherever it was uploaded; the route has checked the thing.</summary>
+    /// <summary>Returns a file that the caller may see through an entity that refers to it, wherever it was uploaded; the route has checked the
+    /// entity.</summary>
     public async Task<Outcome<FileStreamHttpResult>> ShowNamed(string id, HttpContext http, CancellationToken ct) =>
         await FindNamed([id], ct) is [var found] ? Show(found, http) : Refusal.NotFound;
 
-    // Whatever a file holds, it runs nothing under the address of the house.
+    // Whatever a file holds, it runs no code under the installation's origin.
     internal FileStreamHttpResult Show(StoredFile file, HttpContext http)
     {
         http.Response.Headers.ContentSecurityPolicy = "default-src 'none'; frame-ancestors 'none'; sandbox";
@@ -279,7 +280,7 @@ public sealed class FileStore
         var shelf = Directory.CreateDirectory(Path.GetDirectoryName(path)!).FullName;
         if (!OperatingSystem.IsWindows())
             File.SetUnixFileMode(part, UnixFileMode.UserRead);
-        // Somebody may bring the same bytes in the same moment.
+        // Somebody may upload the same bytes at the same moment.
         File.Move(part, path, overwrite: true);
         Durable.SyncFolder(shelf);
         Durable.SyncFolder(folder);

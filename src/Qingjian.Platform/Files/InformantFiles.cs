@@ -5,16 +5,16 @@ namespace Qingjian.Platform.Files;
 /// <summary>Marks a stored file as one that an informant sent.</summary>
 internal sealed class InformantFile
 {
-    /// <summary>That of the file.</summary>
+    /// <summary>Id of the stored file.</summary>
     public required string Id { get; init; }
 
-    /// <summary>What it is called instead of the name under which it was sent.</summary>
+    /// <summary>The name that replaces the one under which the file was sent.</summary>
     public required string Name { get; init; }
 
-    /// <summary>Where its bytes tell of place and owner.</summary>
+    /// <summary>The byte ranges that reveal the place and the owner.</summary>
     public IReadOnlyList<Blank> Blanks { get; init; } = [];
 
-    /// <summary>None for any other file.</summary>
+    /// <summary>Loads the ranges to blank out; empty for a file that is not an informant's.</summary>
     public static IReadOnlyList<Blank> BlanksOf(PlatformDb db, string id) =>
         db.Set<InformantFile>().AsNoTracking().SingleOrDefault(file => file.Id == id)?.Blanks ?? [];
 }
@@ -28,13 +28,13 @@ public sealed class InformantFiles
 
     internal InformantFiles(PlatformDb db, FileStore files) => (this.db, this.files) = (db, files);
 
-    /// <summary>举报材料1.jpg.</summary>
+    /// <summary>Builds a neutral name, such as 举报材料1.jpg.</summary>
     /// <param name="sent">Name as sent, of which a known ending stays.</param>
     /// <param name="index">Its place among the files of the complaint, from 0.</param>
     public static string PlainName(string sent, int index) =>
         $"举报材料{index + 1}{(Path.GetExtension(sent).ToLowerInvariant() is var ending && FileKinds.Endings.Contains(ending) ? ending : "")}";
 
-    /// <summary>Those among some files that are not sealed yet.</summary>
+    /// <summary>Lists which of the given files are not sealed yet.</summary>
     public async Task<List<StoredFile>> Unsealed(IReadOnlyList<string> ids, CancellationToken ct) =>
         ids.Count == 0
             ? []
@@ -44,7 +44,7 @@ public sealed class InformantFiles
                 .Where(file => ids.Contains(file.Id) && !db.Set<InformantFile>().Any(mark => mark.Id == file.Id))
                 .ToListAsync(ct);
 
-    /// <summary>One audited act. Whoever wants to keep the name under which it was sent does so before.</summary>
+    /// <summary>Seals a file in one audited action. A caller that needs the original name must save it first.</summary>
     public async Task Seal(StoredFile file, int index, CancellationToken ct)
     {
         var row = await db.Files.IgnoreQueryFilters().SingleAsync(each => each.Id == file.Id, ct);
@@ -68,7 +68,7 @@ public sealed class InformantFiles
             using var content = files.Open(file);
             return EmbeddedPosition.Find(content);
         }
-        // The check of the stored files names a lost one; it must not keep the others from being sealed.
+        // The check of the stored files reports a lost file; the loss must not stop the other files from being sealed.
         catch (FileNotFoundException)
         {
             return [];

@@ -3,18 +3,18 @@ using ImageMagick.Drawing;
 
 namespace Qingjian.Platform.Files;
 
-/// <summary>Copies of photos that bear time, place and person, for pages and papers. The original is only read.</summary>
+/// <summary>Copies of photos marked with time, place and person, for pages and papers. The original is only read.</summary>
 public sealed class MarkedCopies(FileStore files)
 {
     /// <summary>Pixels of a copy's longer side at most, band included.</summary>
     public const int LongestSide = 1600;
 
-    // A small picture is not blown up, but its marks need room.
+    // A small picture is not enlarged, but its marks need room.
     private const int MinWidth = 640;
     private const int MaxLines = 6,
         MaxRowsOfLine = 3;
 
-    // The house's own, so that a machine without fonts writes Chinese too.
+    // Shipped with the program, so that a machine without fonts can write Chinese too.
     private static readonly string Font = Path.Combine(AppContext.BaseDirectory, "fonts", "NotoSansSC-marks.ttf");
 
     /// <summary>Stores an upright JPEG without metadata, with the lines in a band below the picture, so that they cover nothing. Refuses what is no picture

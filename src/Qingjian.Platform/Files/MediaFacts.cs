@@ -1,6 +1,7 @@
 namespace Qingjian.Platform.Files;
 
-/// <summary>What a file says of itself; null for what it does not say. Time, place and device are the word of whatever made the file, and no proof.</summary>
+/// <summary>The metadata in a file; null where a value is absent. Time, place and device are only claimed by whatever made the file, and are no
+/// proof.</summary>
 /// <param name="Codec">Of the picture, or of the sound where there is none: <c>H.264</c>, <c>HEVC</c>, <c>Opus</c>, <c>JPEG</c>.</param>
 /// <param name="Width">Pixels across; of a photo as it stands upright.</param>
 /// <param name="Height">Pixels down.</param>
@@ -20,10 +21,10 @@ public sealed record MediaFacts(
     string? Device
 )
 {
-    /// <summary>Of a document.</summary>
+    /// <summary>The facts of a document: all null.</summary>
     public static MediaFacts None { get; } = new(null, null, null, null, null, null, null, null);
 
-    /// <summary>Without what devices write when they do not know: the first day of their clock, the place 0°, 0°.</summary>
+    /// <summary>Drops the placeholders that devices write for unknown values: the first day of their clock, and the position 0°, 0°.</summary>
     internal MediaFacts Believable()
     {
         var placed = Longitude is >= -180 and <= 180 && Latitude is >= -90 and <= 90 && (Longitude, Latitude) is not (0, 0);

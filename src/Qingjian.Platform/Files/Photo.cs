@@ -14,7 +14,7 @@ internal static class Photo
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
-    // The decoders hold a whole picture, whatever the library's own limits are.
+    // Limits concurrent decoding, because the decoders hold a whole picture in memory whatever the library's own limits are.
     private static readonly SemaphoreSlim Turns = new(2);
 
     private static readonly Lazy<HashSet<MagickFormat>> Readable = new(Load);
@@ -44,7 +44,7 @@ internal static class Photo
     public static MediaFacts Examine(Stream content, string type) =>
         CanDecode(type) ? Decode(content, type, 256, static (_, facts) => facts) : ExamineUndecoded(content, type);
 
-    /// <summary>A photo is evidence also where this machine cannot decode it. Of a HEIC its boxes still tell whether the end is missing.</summary>
+    /// <summary>A photo is evidence even if this machine cannot decode it. The boxes of a HEIC still show whether its end is missing.</summary>
     /// <exception cref="UnopenableException">It is cut short.</exception>
     public static MediaFacts ExamineUndecoded(Stream content, string type)
     {
@@ -82,19 +82,19 @@ internal static class Photo
             var (width, height) = ((int)image.Width, (int)image.Height);
             if ((long)width * height > MaxPixels)
                 throw TooLarge();
-            // The library makes room for all that a head claims before it finds the pixels missing.
+            // The library allocates memory for the size that the header claims before it finds the pixels missing.
             if (format == MagickFormat.Png && (long)width * height > content.Length * MaxPixelsInByte)
                 throw UnopenableException.Cut();
             if (format == MagickFormat.Jpeg && Math.Min(width, height) > side)
                 settings.SetDefine(MagickFormat.Jpeg, "size", FormattableString.Invariant($"{side}x{side}"));
 
-            // What a JPEG lacks the decoder paints grey, and only warns.
+            // The decoder paints the missing part of a JPEG grey, and only warns.
             var warnings = new List<string>();
             image.Warning += (_, warning) => warnings.AddRange(warning.Exception.RelatedExceptions.Select(each => each.Message).Append(warning.Message));
             image.Progress += (_, progress) => progress.Cancel = late.IsCancellationRequested;
             content.Position = 0;
             image.Read(content, settings);
-            // Some telephones leave out the closing mark of a panorama. Only of a picture that comes in several passes can that hide a loss.
+            // Some telephones omit the end marker of a panorama. This can hide lost data only in an interlaced picture.
             var lack = image.Interlace == Interlace.NoInterlace ? "premature end of data" : "premature end";
             if (warnings.Exists(warning => warning.Contains(lack, StringComparison.OrdinalIgnoreCase)))
                 throw UnopenableException.Cut();

@@ -5,7 +5,7 @@ using MetadataExtractor.IO;
 
 namespace Qingjian.Platform.Files;
 
-/// <summary>Pixels of a picture, read from its head. What has none is no picture that opens.</summary>
+/// <summary>The size of a picture in pixels, read from its header. A file without a size is not a picture that can be opened.</summary>
 /// <param name="Width">Pixels across.</param>
 /// <param name="Height">Pixels down.</param>
 public readonly record struct PictureSize(int Width, int Height)

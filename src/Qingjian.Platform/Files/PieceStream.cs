@@ -21,7 +21,7 @@ internal sealed class PieceStream(PostgresServers database, string sha256, long 
 
     public override int Read(byte[] buffer, int offset, int count) => Read(buffer.AsSpan(offset, count));
 
-    // As a file does, it fills the buffer unless it ends.
+    // Fills the buffer unless the content ends first, as a file stream does.
     public override int Read(Span<byte> buffer)
     {
         var filled = 0;

@@ -3,8 +3,8 @@ namespace Qingjian.Platform.Files;
 /// <summary>The name under which a file was sent. It is data, never a path.</summary>
 public static class SentName
 {
-    /// <summary>What follows the last slash of either kind, in at most so many characters, none of them half. A sign that no database keeps, or that
-    /// turns the writing so that <c>gpj.exe</c> reads as a picture, becomes <c>_</c>.</summary>
+    /// <summary>Returns the part after the last slash or backslash, cut to the maximum length without splitting a character. A character that databases cannot
+    /// store, or that reverses the text direction so that <c>gpj.exe</c> looks like a picture, becomes <c>_</c>.</summary>
     public static string Kept(string sent, int max = 200)
     {
         ArgumentNullException.ThrowIfNull(sent);

@@ -10,7 +10,7 @@ internal sealed class SharedContents(MainDatabase database)
 {
     public const int Piece = 1 << 18;
 
-    /// <summary>Keeps the bytes of a file, all or none.</summary>
+    /// <summary>Stores the bytes of a file in one transaction.</summary>
     public async Task Put(string sha256, string path, CancellationToken ct)
     {
         await using var session = await database.Postgres.OpenConnectionAsync(ct);
@@ -38,15 +38,15 @@ internal sealed class SharedContents(MainDatabase database)
         await transaction.CommitAsync(ct);
     }
 
-    // Who brings the same bytes in the same moment waits here, and then finds them. He asks again and again: one question without a
-    // limit would never end on a primary that has fallen silent.
+    // A concurrent upload of the same bytes waits here, and then finds them stored. The lock is polled, because one query without a timeout would never end on
+    // a primary that has stopped answering.
     private static async Task Lock(NpgsqlConnection session, string sha256, CancellationToken ct)
     {
         while (session.Sql("SELECT pg_try_advisory_xact_lock(hashtextextended($1, 1))", sha256).Value() is not true)
             await Task.Delay(100, ct);
     }
 
-    /// <summary>Null when there are none under this digest.</summary>
+    /// <summary>Opens the content with this digest; null if there is none.</summary>
     public Stream? Open(string sha256) =>
         database
             .Postgres.Sql("SELECT place::bigint * $2 + length(bytes) FROM platform_content WHERE sha256 = $1 ORDER BY place DESC LIMIT 1", sha256, Piece)
@@ -55,6 +55,6 @@ internal sealed class SharedContents(MainDatabase database)
             ? new PieceStream(database.Postgres, sha256, length)
             : null;
 
-    /// <summary>Digests of all that is kept.</summary>
+    /// <summary>Digests of all stored contents.</summary>
     public List<string> All() => database.Postgres.Sql("SELECT DISTINCT sha256 FROM platform_content").Patient().Rows(row => row.GetString(0));
 }

@@ -3,7 +3,7 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Files;
 
-/// <summary>The <see cref="FileParts"/> of a cluster: in the database, since each may come to another program.</summary>
+/// <summary>The <see cref="FileParts"/> of a cluster, stored in the database because each part may reach a different process.</summary>
 internal sealed class SharedParts(PostgresServers database)
 {
     public Task Put(string upload, int index, ReadOnlyMemory<byte> bytes, DateTimeOffset now, CancellationToken ct) =>

@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Files;
 
-/// <summary>Carries the reason out of the depth of a reader; callers get it as a refusal.</summary>
+/// <summary>Thrown deep inside a reader when a file cannot be opened; callers receive the reason as a refusal.</summary>
 internal sealed class UnopenableException(string code, string sentence) : Exception(sentence)
 {
     public Refusal Refusal => Refusal.Of(code, Message);

@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files;
 
-/// <summary>What is learnt of bytes while they go to the disk. Digests are lower-case hexadecimal.</summary>
+/// <summary>The size, digests and first bytes of a file, collected while it is written to disk. Digests are lower-case hexadecimal.</summary>
 internal sealed record WrittenFile(long Size, string Sha256, string Sm3, byte[] Head)
 {
     /// <summary>Writes and syncs a new file; null as soon as it grows over <paramref name="max"/> bytes.</summary>

@@ -20,7 +20,7 @@ internal sealed record Camera(HeldEntry Entry, CameraSetup? Setup, IReadOnlyList
     /// <summary>Recording was switched on for another address than its present one.</summary>
     public bool RecordingOutdated => Setup?.RecordsSince is not null && !Records;
 
-    /// <summary>Its name in the media server.</summary>
+    /// <summary>The camera's name in the media server.</summary>
     public string Path => PathPrefix + Id;
 
     /// <summary>Changes with its addresses, its password and its trusted certificates.</summary>
@@ -34,7 +34,7 @@ internal sealed record Camera(HeldEntry Entry, CameraSetup? Setup, IReadOnlyList
     /// <summary>One of its HTTPS addresses for each host.</summary>
     public IEnumerable<Uri> SecureAddresses => new[] { Address, Snapshot }.Select(Secure).OfType<Uri>().DistinctBy(each => each.Authority);
 
-    /// <summary>It has an address for which its password was not entered.</summary>
+    /// <summary>Whether the camera has an address for which its password was not entered.</summary>
     public bool LoginOutdated => Setup?.SealedPassword is not null && new[] { Address, Snapshot }.Any(each => each is not null && !HasLoginFor(each));
 
     public static bool IsStream(string? address) => address?.StartsWith("rtsp:", StringComparison.OrdinalIgnoreCase) == true;

@@ -7,7 +7,7 @@ internal sealed class CameraCertificate
     public required string Id { get; init; }
     public required string CameraId { get; init; }
 
-    /// <summary>With its port, unless that is the usual one.</summary>
+    /// <summary>The host, with its port unless that is the default.</summary>
     public required string Host { get; init; }
 
     /// <summary>Its SHA-256 in capital hexadecimal digits.</summary>

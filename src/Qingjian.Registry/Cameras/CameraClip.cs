@@ -19,10 +19,10 @@ internal sealed class CameraClip : IDivisionScoped, IOfEnterprise, IVersioned
     public required string EventKey { get; init; }
     public required string Reason { get; set; }
 
-    /// <summary>The middle of what was asked for; matters find the clip by it.</summary>
+    /// <summary>The middle of the requested period; matters find the clip by this time.</summary>
     public DateTimeOffset At { get; init; }
 
-    /// <summary>What is asked for; once there is a file, what that covers.</summary>
+    /// <summary>The start of the requested period; once there is a file, the start of the period that it covers.</summary>
     public DateTimeOffset FromAt { get; set; }
     public DateTimeOffset ToAt { get; set; }
     public DateTimeOffset AskedAt { get; set; }

@@ -23,10 +23,10 @@ internal enum CameraCondition
     BadPicture,
 }
 
-/// <summary>Words what is known of a camera, the same for every page.</summary>
+/// <summary>Describes the condition of a camera, in the same words for every page.</summary>
 internal static class CameraConditions
 {
-    /// <summary>The time is that at which its fault began, and null without one.</summary>
+    /// <summary>Returns the condition, its detail and the time at which the fault began, which is null without a fault.</summary>
     public static (CameraCondition Condition, string Detail, DateTimeOffset? Since) Of(
         Camera camera,
         CameraState? state,

@@ -12,7 +12,7 @@ internal sealed class CameraHealth : IDivisionScoped, IOfEnterprise, IVersioned
     public string Stamp { get; set; } = "";
     public DateTimeOffset InspectedAt { get; set; }
 
-    /// <summary>The video codec as the stream names it; null unless the stream admitted us when it last answered.</summary>
+    /// <summary>The video codec as the stream names it; null unless the stream granted access when it last answered.</summary>
     public string? Codec { get; set; }
 
     /// <summary>The stream has B-frames, which WebRTC cannot carry.</summary>
@@ -29,7 +29,7 @@ internal sealed class CameraHealth : IDivisionScoped, IOfEnterprise, IVersioned
     /// <summary>The picture has been wrong for long enough to count as a fault.</summary>
     public bool Confirmed { get; set; }
 
-    /// <summary>When people were told of the present fault; null while there is none, or it is too short.</summary>
+    /// <summary>When people were notified of the present fault; null while there is no fault, or it is too short.</summary>
     public DateTimeOffset? ToldAt { get; set; }
 
     /// <summary>What an officer did about the present fault. It takes the camera out of the inbox.</summary>

@@ -7,12 +7,12 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Registry.Cameras;
 
 /// <summary>What an address answers to a login.</summary>
-/// <param name="Fault">Empty when it admits us.</param>
-/// <param name="Codec">Of an RTSP stream that admits us.</param>
-/// <param name="Refused">It refuses the login or points elsewhere, so trying again would do harm.</param>
+/// <param name="Fault">Empty when the camera grants access.</param>
+/// <param name="Codec">The codec of an RTSP stream that grants access.</param>
+/// <param name="Refused">The camera refuses the login or redirects, so trying again would do harm.</param>
 internal sealed record CameraProbe(string Fault, string? Codec = null, bool Refused = false);
 
-/// <summary>The line to cameras: to addresses that the administrator allowed and to no others, whatever a name stands for or an answer says.</summary>
+/// <summary>The connection to cameras. It reaches only addresses that the administrator allowed, whatever a name resolves to or a response says.</summary>
 /// <remarks>Wherever <c>trusted</c> is given, it comes from <see cref="Camera.Trusted"/>.</remarks>
 internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider clock) : IStreams
 {
@@ -33,7 +33,8 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
 
     Task<string?> IStreams.Fault(string address, CancellationToken ct) => Fault(address, ct);
 
-    /// <summary>Why a camera does not answer; empty when it does, also by a refusal: somebody is there. Null when the house may not call it.</summary>
+    /// <summary>Why a camera does not answer; empty when it does, even with a refusal, which shows that it is there. Null when the program may not call
+    /// it.</summary>
     public async Task<string?> Fault(string address, CancellationToken ct, string? trusted = null)
     {
         try
@@ -137,7 +138,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
             AllowAutoRedirect = false,
             UseProxy = false,
             UseCookies = false,
-            // Each call looks at the address and the certificate anew.
+            // Each call checks the address and the certificate again.
             PooledConnectionLifetime = TimeSpan.Zero,
             SslOptions = { AllowTlsResume = false },
             ConnectCallback = async (context, ct) => new NetworkStream(await Connect(context.DnsEndPoint, ct), ownsSocket: true),
@@ -300,7 +301,7 @@ internal sealed class CameraLine(IOptions<CameraOptions> options, TimeProvider c
         return head.AsSpan().SequenceEqual("RTSP/"u8);
     }
 
-    // The address that was looked at is the one that is called: a name may stand for another a moment later.
+    // Returns the checked IP address to connect to, because a name may resolve to another address a moment later.
     private async Task<IPEndPoint> Allowed(DnsEndPoint where, CancellationToken ct)
     {
         if (options.Value.Networks.Length == 0)

@@ -6,7 +6,7 @@ internal sealed partial class CameraLogin(string id, string account, string pass
 {
     public string Id => id;
 
-    /// <summary>As it stands in an address.</summary>
+    /// <summary>The account and password in the form used inside a URL.</summary>
     public string UserInfo => $"{Uri.EscapeDataString(account)}:{Uri.EscapeDataString(password)}@";
 
     public static bool IsBasic(string challenge) => challenge.StartsWith("Basic", StringComparison.OrdinalIgnoreCase);

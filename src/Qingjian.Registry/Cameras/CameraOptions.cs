@@ -3,11 +3,11 @@ using System.Net;
 
 namespace Qingjian.Registry.Cameras;
 
-/// <summary>Where the house may look for cameras (section <c>Cameras</c>). Their addresses are typed by many people, enterprises among them: without this
-/// list, they could have the house call any machine of the bureau.</summary>
+/// <summary>Where the program may look for cameras (section <c>Cameras</c>). Their addresses are typed by many people, enterprises among them: without this
+/// list, they could make the program call any machine of the bureau.</summary>
 public sealed class CameraOptions
 {
-    /// <summary>Addresses and networks of cameras and video platforms, with commas between: 10.20.0.0/16,10.5.0.7. Empty: the house looks at none.</summary>
+    /// <summary>Addresses and networks of cameras and video platforms, separated by commas: 10.20.0.0/16,10.5.0.7. Empty: the program calls none.</summary>
     public string Networks { get; set; } = "";
 
     /// <summary>Seconds that a camera has to answer, or to hand over a picture.</summary>

@@ -13,13 +13,13 @@ internal sealed class CameraPicture : IDivisionScoped, IOfEnterprise
     /// <summary>Name of the camera.</summary>
     public required string Camera { get; init; }
 
-    /// <summary>Where the picture is.</summary>
+    /// <summary>The address from which the picture is fetched.</summary>
     public required string Address { get; init; }
 
     /// <summary>When it was asked for.</summary>
     public DateTimeOffset At { get; init; }
 
-    /// <summary>When somebody set out to fetch it; null until then. It is tried once: a later picture shows something else.</summary>
+    /// <summary>When the fetch began; null until then. It is tried only once, because a later picture would show something else.</summary>
     public DateTimeOffset? TriedAt { get; set; }
     public string? FileId { get; set; }
 

@@ -23,10 +23,10 @@ internal sealed class CameraSetup : IDivisionScoped, IOfEnterprise, IVersioned
     /// <summary>The stream address for which the password was entered. It is sent to no other, not even on the same machine.</summary>
     public string? Address { get; set; }
 
-    /// <summary>The same for the picture address.</summary>
+    /// <summary>The picture address for which the password was entered. It is sent to no other picture address.</summary>
     public string? Snapshot { get; set; }
 
-    /// <summary>Null while it is not to be recorded.</summary>
+    /// <summary>When recording was switched on; null while the camera is not to be recorded.</summary>
     public DateTimeOffset? RecordsSince { get; set; }
 
     /// <summary>The stream address for which recording was switched on. No other is recorded, because the enterprise can change the address.</summary>

@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Cameras;
 
-/// <summary>Whether a camera answers. What it is and where stands in the file of its source, as an entry of kind <c>camera</c>. A camera that the house may not
-/// call has none.</summary>
+/// <summary>Whether a camera answers. Its description and location are in the file of its source, as an entry of kind <c>camera</c>. A camera that the program
+/// may not call has no state.</summary>
 internal sealed class CameraState : IDivisionScoped, IOfEnterprise, IVersioned
 {
     /// <summary>Id of the entry.</summary>
@@ -12,7 +12,7 @@ internal sealed class CameraState : IDivisionScoped, IOfEnterprise, IVersioned
     /// <summary>Why it does not answer; empty while it does.</summary>
     public string Fault { get; set; } = "";
 
-    /// <summary>Since when it answers, or does not.</summary>
+    /// <summary>Since when the camera has been answering, or not answering.</summary>
     public DateTimeOffset Since { get; set; }
     public long Version { get; set; }
 

@@ -23,7 +23,7 @@ internal sealed class FindCameras(RegistryDb db, IEntries entries, SecretBox box
             ? (await Of(firm, ct)).Find(camera => camera.Id == id)
             : null;
 
-    /// <summary>Those that look at an outlet, or at a treatment facility before it.</summary>
+    /// <summary>Lists the cameras that watch an outlet, or a treatment facility upstream of it.</summary>
     public async Task<List<Camera>> At(string outletId, CancellationToken ct) =>
         await db.Outlets.Where(o => o.Id == outletId).Select(o => o.EnterpriseId).SingleOrDefaultAsync(ct) is { } firm
             ? [.. (await WithOutlets(await Of(firm, ct), ct)).Where(each => each.OutletId == outletId).Select(each => each.Camera)]

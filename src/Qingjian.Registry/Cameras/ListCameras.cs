@@ -10,7 +10,7 @@ internal static class ListCameras
     /// <param name="Outlet">Codes of the registered outlets that it belongs to.</param>
     /// <param name="Detail">What is wrong and what to do; empty when nothing is.</param>
     /// <param name="Since">When its fault began.</param>
-    /// <param name="Open">Its fault waits in the inbox.</param>
+    /// <param name="Open">Whether its fault is waiting in the inbox.</param>
     /// <param name="Note">What an officer did about the fault.</param>
     /// <param name="Stamp">To be sent back with an account, which is then stored for these very addresses.</param>
     /// <param name="Recording">Whether it is being recorded, in Chinese.</param>

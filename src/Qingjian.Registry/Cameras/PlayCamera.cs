@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Cameras;
 /// <summary>Shows officers what a camera of their area sees now, as video or as one picture. Each look is audited.</summary>
 internal static class PlayCamera
 {
-    /// <param name="Picture">As a data address.</param>
+    /// <param name="Picture">The picture as a data URL.</param>
     internal sealed record Present(string Picture, DateTimeOffset At);
 
     public static void Map(RouteGroupBuilder cameras)
@@ -29,7 +29,7 @@ internal static class PlayCamera
     {
         if (await find.One(id, ct) is not { } camera)
             return Refusal.NotFound;
-        // A renewal needs only the right, and the relay itself says that the media server is missing.
+        // A renewal needs only the permission, and the relay itself reports a missing media server.
         if (offer.Sdp is not null && await media.Missing(ct) is null && await Prepare() is { } why)
             return why;
         return await relay.Watch(camera.Path, offer, new AuditRecord("camera.play", "camera", id, $"观看摄像机“{camera.Name}”"), ct);

@@ -54,8 +54,8 @@ internal sealed class RecordCameras(
                 : (await line.Probe(camera.Stream!, find.Login(camera, camera.Stream!), ct)).Fault.Length == 0;
     }
 
-    /// <summary>Hands a camera that has admitted us to the media server; false when its address may not be called.</summary>
-    /// <param name="known">The media server has its path, so it is told only of a change: each call makes it load all its paths anew.</param>
+    /// <summary>Hands a camera that has granted access to the media server; false when its address may not be called.</summary>
+    /// <param name="known">The media server already has the path, so it is called only for a change: each call makes it reload all its paths.</param>
     public async Task<bool> Pull(Camera camera, bool known, CancellationToken ct)
     {
         if (await line.Source(camera.Stream!, find.Login(camera, camera.Stream!), ct) is not { } source)
@@ -68,6 +68,6 @@ internal sealed class RecordCameras(
         return true;
     }
 
-    /// <summary>What this process last told the media server of each path, without the password.</summary>
+    /// <summary>The settings that this process last sent to the media server for each path, without the password.</summary>
     internal sealed class Handed : ConcurrentDictionary<string, string>;
 }

@@ -13,7 +13,7 @@ internal sealed partial record RtspAnswer(int Status, IReadOnlyList<string> Chal
         : video.Split('\n')[0].TrimEnd().EndsWith(" 26", StringComparison.Ordinal) ? "JPEG"
         : "未知";
 
-    /// <summary>Null when what comes is not RTSP, or is too long.</summary>
+    /// <summary>Reads one answer; null when the response is not RTSP, or is too long.</summary>
     /// <exception cref="IOException">The connection ends before the answer does.</exception>
     public static async Task<RtspAnswer?> Read(Stream line, CancellationToken ct)
     {

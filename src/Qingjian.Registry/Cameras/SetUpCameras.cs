@@ -7,7 +7,7 @@ internal static class SetUpCameras
 {
     private const int Max = 1000;
 
-    /// <param name="Stamp">As the list gave it.</param>
+    /// <param name="Stamp">The stamp that the list returned.</param>
     internal sealed record Shown(string Id, string Stamp);
 
     /// <param name="Account">Empty, with an empty password, removes the account.</param>
@@ -18,7 +18,7 @@ internal static class SetUpCameras
     /// <param name="PictureIgnored">Null leaves it as it is.</param>
     internal sealed record Switches(IReadOnlyList<string> Ids, bool? Records = null, bool? PictureIgnored = null);
 
-    /// <param name="Certificates">Each camera takes those of its own hosts. None withdraws all trust.</param>
+    /// <param name="Certificates">Each camera trusts the certificates of its own hosts. An empty list withdraws all trust.</param>
     internal sealed record Trust(IReadOnlyList<string> Ids, IReadOnlyList<UntrustedCertificate> Certificates);
 
     internal sealed record Handling(IReadOnlyList<string> Ids, [FormField("处理情况", MaxLength = 200)] string Note);
@@ -178,7 +178,7 @@ internal static class SetUpCameras
         return null;
     }
 
-    /// <summary>In the order given; null unless the caller sees every one.</summary>
+    /// <summary>Finds the cameras in the given order; null unless the caller can see all of them.</summary>
     private static async Task<List<Camera>?> Chosen(IReadOnlyList<string> ids, FindCameras find, CancellationToken ct)
     {
         var known = (await find.Of(null, ct)).ToDictionary(camera => camera.Id);

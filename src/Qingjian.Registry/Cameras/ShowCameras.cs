@@ -5,7 +5,7 @@ internal static class ShowCameras
 {
     /// <param name="Id">Its entry in the file.</param>
     /// <param name="Fault">Why it does not answer; empty while it does.</param>
-    /// <param name="Since">Since when.</param>
+    /// <param name="Since">Since when it has been answering, or not answering.</param>
     /// <param name="Detail">What is wrong, also with its picture; empty when nothing is.</param>
     internal sealed record State(string Id, string Fault, DateTimeOffset Since, CameraCondition Condition, string Detail);
 

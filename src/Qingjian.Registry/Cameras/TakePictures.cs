@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Cameras;
 
-/// <summary>Fetches the pictures that are wanted, beside each other: a slow camera holds up none.</summary>
+/// <summary>Fetches the requested pictures in parallel, so that a slow camera delays no other.</summary>
 [Job("摄像头抓拍")]
 internal sealed class TakePictures(RegistryDb db, FindCameras find, CameraStills stills, FileStore files, IOptions<CameraOptions> options, LiveSignals live)
     : IRecurringJob
@@ -26,7 +26,7 @@ internal sealed class TakePictures(RegistryDb db, FindCameras find, CameraStills
             live.Raise("pictures");
     }
 
-    // Another program on the same house may be at it.
+    // Another program of the same installation may be taking this picture.
     private async Task<bool> Claim(CameraPicture picture, CancellationToken ct)
     {
         DateTimeOffset? now = db.Now;

@@ -3,7 +3,8 @@ using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Registry.Cameras;
 
-/// <summary>Looks whether the cameras answer and show a picture, keeps since when one does not, and tells people once of each lasting fault.</summary>
+/// <summary>Checks whether the cameras answer and show a picture, records since when a camera has failed, and notifies people once of each lasting
+/// fault.</summary>
 [Job("摄像头在线检查")]
 internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamera inspect, IOptions<CameraOptions> options, LiveSignals live) : IRecurringJob
 {
@@ -24,7 +25,7 @@ internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamer
             var due =
                 !answered || !before.TryGetValue(camera.Id, out var health) || health.Stamp != camera.Stamp || now - health.InspectedAt >= BetweenPictures;
             var found = await inspect.Run(camera, due, limit);
-            // One that answered until now gets a second chance: a single lost call is no lost camera.
+            // A camera that answered until now is tried twice, because one lost call does not mean a lost camera.
             if (found is { Fault.Length: > 0 } && answered)
                 found = await inspect.Run(camera, due, limit);
             if (found is not null)
@@ -43,7 +44,7 @@ internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamer
         }
         catch (DbUpdateException)
         {
-            // Another program on the same house wrote what it saw, or an entry is gone; the next look tells.
+            // Another program of the same installation wrote what it saw, or an entry is gone; the next check will show.
             return;
         }
         live.Raise("sources");
@@ -98,7 +99,7 @@ internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamer
                         InspectedAt = db.Now,
                     }
                 );
-            // Another reason for the same silence does not begin it anew.
+            // A different reason for the same outage does not restart its time.
             if (state.Fault.Length > 0 != found.Fault.Length > 0)
                 state.Since = db.Now;
             state.Fault = found.Fault;
@@ -120,7 +121,7 @@ internal sealed class WatchCameras(RegistryDb db, FindCameras find, InspectCamer
     {
         if (health.Stamp != camera.Stamp)
             (health.Stamp, health.Codec, health.Reordered) = (camera.Stamp, null, false);
-        // Mere silence leaves the stream with the media server, which records again as soon as the camera is back.
+        // A camera that merely does not answer keeps its stream in the media server, which records again as soon as the camera is back.
         if (found.Probe is { Refused: true } or { Codec: not null })
             health.Codec = found.Probe.Codec;
         if (found.PictureFault is { } fault)

@@ -101,7 +101,7 @@ public static partial class Amounts
         return last > 0 && heading[last - 1] is '）' or ')' && UnitOf(heading[..last]) is { Length: > 1 } before ? before : "";
     }
 
-    /// <summary>A plain mass, written over a column of masses a day, is one a day: 吨/天 of 吨 over 千克/天. Any other unit stays.</summary>
+    /// <summary>Treats a plain mass unit over a column of daily masses as per day: 吨 over 千克/天 becomes 吨/天. Any other unit is unchanged.</summary>
     public static string AsRate(string unit, string column) =>
         Ratio(UnitText.Normalise(unit), "kg") is not null && UnitText.Normalise(column).Split('/') is [var mass, "d"] && Ratio(mass, "kg") is not null
             ? $"{unit}/天"
@@ -129,7 +129,7 @@ public static partial class Amounts
     private static bool IsUnit(string typed) =>
         typed.Length < 24 && PartsOf(UnitText.Normalise(typed)) is { Length: 1 or 2 } parts && parts.All(Units.ContainsKey);
 
-    // 人民币伍万贰仟元整 is 52000元. With its figures in brackets behind it, the two must agree.
+    // Converts money written in Chinese capitals: 人民币伍万贰仟元整 is 52000元. If figures follow in brackets, the two must agree.
     private static string InFigures(string money)
     {
         if (Capitals().Match(money) is not { Success: true, Groups: var parts })

@@ -1,8 +1,9 @@
 namespace Qingjian.Registry.Contract;
 
-/// <summary>Service bodies that are barred today. A body is meant by every name it bore, with whatever legal form, and by the names of its branches.</summary>
+/// <summary>Service bodies that are barred today. A body is matched by every name it has had, with any legal form, and by the names of its branches.</summary>
 /// <param name="barred">Names of barred bodies, since when each is barred, and the sentence that refuses it.</param>
-/// <param name="free">Names of registered bodies that are not: who bears one of these is meant, however much another resembles it.</param>
+/// <param name="free">Names of registered bodies that are not barred. A body with one of these names is never taken for a barred one, however similar the names
+/// are.</param>
 public sealed class Bars(IEnumerable<(string Name, DateOnly Since, string Refusal)> barred, IEnumerable<string> free)
 {
     private readonly ILookup<string, (string Name, DateOnly Since, string Refusal)> byName = barred.ToLookup(one => FirmName.CoreOfWhole(one.Name));
@@ -10,7 +11,7 @@ public sealed class Bars(IEnumerable<(string Name, DateOnly Since, string Refusa
 
     /// <summary>Why a body cannot be named; null when it can.</summary>
     /// <param name="name">As somebody typed it.</param>
-    /// <param name="on">Beijing day of what it did; null for what it is to do.</param>
+    /// <param name="on">The Beijing day of work that the body has done; null for future work.</param>
     public string? Against(string name, DateOnly? on = null) =>
         name.Length == 0 || others.Contains(UserInput.NameKey(name))
             ? null

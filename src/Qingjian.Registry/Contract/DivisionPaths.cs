@@ -25,7 +25,7 @@ public static class DivisionPaths
         return divisions.Find(code) is { } own ? divisions.Parts(code).SelectMany(part => divisions.Within(part.Code)).Prepend(own) : [];
     }
 
-    /// <summary>The counties of a division; a county, or a city without any such as 东莞市, is its own.</summary>
+    /// <summary>The counties of a division. A county, or a city without counties such as 东莞市, returns itself.</summary>
     public static IEnumerable<Division> Counties(this IDivisions divisions, string code) =>
         divisions.Parts(code).Where(part => part.Code.Length == 6).ToList() is { Count: > 0 } parts ? parts.SelectMany(part => divisions.Counties(part.Code))
         : divisions.Find(code) is { Code.Length: 6 } own ? [own]
@@ -44,7 +44,7 @@ public static class DivisionPaths
             : area;
     }
 
-    /// <summary>Whether a division is another or lies in it.</summary>
+    /// <summary>Whether the inner division equals the outer one or lies within it.</summary>
     public static bool Holds(string outer, string inner) => inner?.StartsWith(DivisionScope.Prefix(outer), StringComparison.Ordinal) == true;
 
     /// <summary>市辖区 and its like are rows of the statistics, not names that anybody writes.</summary>

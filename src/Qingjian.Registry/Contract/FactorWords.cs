@@ -32,8 +32,8 @@ public sealed partial class FactorWords(ISourceRules rules)
         rules.Factors.SelectMany(f => Keys(f.Name).Select(key => (key, f))).ToLookup(pair => pair.key, pair => pair.f)
     );
 
-    /// <summary>The code as the catalogue spells it; as typed when it has the shape of a code that the catalogue lacks, for makers have codes of their own;
-    /// refused when no factor bears the word, or several do.</summary>
+    /// <summary>Returns the code as the catalogue spells it. A text with the shape of a code that the catalogue lacks is returned as typed, because makers have
+    /// their own codes. Refuses when no factor has that name, or several do.</summary>
     /// <param name="typed">w01018, W01018, w01018 化学需氧量, 化学需氧量（CODcr）, COD.</param>
     /// <param name="medium">Medium of the outlet: some substances are factors of both; 0 when it is not known.</param>
     public Outcome<string> Code(string typed, Medium medium)

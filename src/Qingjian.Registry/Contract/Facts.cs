@@ -13,12 +13,12 @@ public sealed record MonitorRegistered(string MonitorId, string Mn);
 [StoredName("Qingjian.Registry.Contract.SourceChanged")]
 public sealed record SourceChanged(string EnterpriseId, string? OutletId, string? MonitorId);
 
-/// <summary>Two files of one enterprise became one; what named either names the one that stayed.</summary>
+/// <summary>Two files of one enterprise were merged; references to either now refer to the remaining file.</summary>
 /// <param name="EnterpriseId">The file that stayed.</param>
 [StoredName("SourcesMerged")]
 public sealed record SourcesMerged(string EnterpriseId);
 
-/// <summary>A label of sources has another name; what chooses by it follows.</summary>
+/// <summary>A label of sources was renamed; whatever selects by that label follows the new name.</summary>
 /// <param name="From">Its name until now.</param>
 /// <param name="To">Its name from now on.</param>
 [StoredName("LabelRenamed")]
@@ -48,10 +48,10 @@ public sealed record SourceFound(string Id, string Kind, string Name, string Div
     /// <summary>统一社会信用代码, already checked.</summary>
     public string? CreditCode { get; init; }
 
-    /// <summary>It may have a code that nobody has seen yet.</summary>
+    /// <summary>The source may have a credit code that nobody has seen yet.</summary>
     public bool CreditCodeUnknown { get; init; }
 
-    /// <summary>Name on the business licence, where that is another.</summary>
+    /// <summary>The name on the business licence, if it differs.</summary>
     public string? LegalName { get; init; }
 
     /// <summary>法定代表人 or 经营者.</summary>

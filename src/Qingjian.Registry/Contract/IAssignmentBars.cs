@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Contract;
 
-/// <summary>What keeps an officer from new work although his certificate holds. What he has done stays valid.</summary>
+/// <summary>Reasons that keep an officer from new work although his certificate is valid. What he has done stays valid.</summary>
 public interface IAssignmentBars
 {
     /// <summary>By id of each of these people who is barred on a Beijing day: why, in Chinese and without his name.</summary>
@@ -12,6 +12,6 @@ public interface IAssignmentBars
     /// <summary>By id of these people, the stretches up to a Beijing day in which they were <see cref="Untrained"/>; both ends are included.</summary>
     Task<ILookup<string, (DateOnly From, DateOnly To)>> Lapses(DateOnly until, IReadOnlyCollection<string> personIds, CancellationToken ct);
 
-    /// <summary>The same for the stretches in which they were lent to another unit.</summary>
+    /// <summary>By id of these people, the periods up to a Beijing day in which they were lent to another unit; both ends are included.</summary>
     Task<ILookup<string, (DateOnly From, DateOnly To)>> Lent(DateOnly until, IReadOnlyCollection<string> personIds, CancellationToken ct);
 }

@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Contract;
 
-/// <summary>Cameras of sources, for other rooms.</summary>
+/// <summary>Cameras of sources, for other modules.</summary>
 public interface ICameras
 {
     /// <summary>Asks for a picture of each camera that looks at an outlet, or at a treatment facility before it. Nothing waits for them: they are fetched

@@ -2,7 +2,7 @@ using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Registry.Contract;
 
-/// <summary>Who could carry a penalty case today, where nobody acts twice in it.</summary>
+/// <summary>Finds who could handle a penalty case today, with nobody holding two roles in it.</summary>
 public interface ICaseTeams
 {
     /// <summary>The team of the unit in the caller's area that lacks the fewest people; null while no unit is registered.</summary>
@@ -13,5 +13,5 @@ public interface ICaseTeams
 /// <param name="Unit">Short name of the unit.</param>
 /// <param name="Division">Its division.</param>
 /// <param name="People">Names for every stage; none, or one officer of two, where somebody is missing.</param>
-/// <param name="LastDay">The last day on which it has all of them, where that is near; else null.</param>
+/// <param name="LastDay">The last day on which the team is complete, if that day is near; otherwise null.</param>
 public sealed record CaseTeam(string Unit, string Division, IReadOnlyDictionary<TrialStage, IReadOnlyList<string>> People, DateOnly? LastDay);

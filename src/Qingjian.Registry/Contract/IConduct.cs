@@ -1,11 +1,12 @@
 namespace Qingjian.Registry.Contract;
 
-/// <summary>Knows what stands on record against enterprises, such as a penalty. Rooms that know register one; each answers for the kinds it has heard of.
-/// Lists of sources, credit and risk are worked out from it, so the answer is the same for every caller: it has what other areas recorded, and nothing of
-/// a sealed case.</summary>
+/// <summary>Knows what is on record against enterprises, such as a penalty. Modules with such records register an implementation; each answers for the kinds it
+/// knows. Lists of sources, credit and risk are computed from it, so the answer is the same for every caller: it includes what other areas recorded, and
+/// nothing of a sealed case.</summary>
 public interface IConduct
 {
-    /// <summary>What happened between two Beijing days, both counted; of open matters those that are open now. The caller has chosen whom.</summary>
+    /// <summary>Lists what happened between two Beijing days, both included; of open matters, those that are open now. The caller has chosen the
+    /// enterprises.</summary>
     /// <param name="kind">Code as law files name it: <c>penalty</c>, <c>exceedance</c>.</param>
     /// <param name="enterpriseIds">Whom to look at; null for everybody.</param>
     /// <param name="from">First day.</param>
@@ -14,7 +15,7 @@ public interface IConduct
     Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct);
 }
 
-/// <summary>One thing on record.</summary>
+/// <summary>One matter on record against an enterprise.</summary>
 /// <param name="EnterpriseId">Against whom.</param>
 /// <param name="On">Beijing day it counts from.</param>
 /// <param name="What">Number or name of the matter.</param>

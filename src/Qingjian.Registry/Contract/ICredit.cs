@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Contract;
 
-/// <summary>Published environmental credit, for other rooms.</summary>
+/// <summary>Published environmental credit, for other modules.</summary>
 public interface ICredit
 {
     /// <summary>Published results of an enterprise, latest year first.</summary>

@@ -12,8 +12,8 @@ public interface IDivisions
     /// <summary>The divisions directly below one, by code; provinces for null.</summary>
     IReadOnlyList<Division> Below(string? code);
 
-    /// <summary>What a text may mean: 611002, 611002001005, 商州, 陕西省商洛市商州区城关街道北新街1号, a former name. A namesake in another city is never
-    /// taken. Imports ask by <see cref="Imports.Cells.County"/>.</summary>
+    /// <summary>Interprets a text as a place: 611002, 611002001005, 商州, 陕西省商洛市商州区城关街道北新街1号, a former name. A place of the same name in another city is never
+    /// chosen. Imports use <see cref="Imports.Cells.County"/>.</summary>
     /// <param name="typed">As typed.</param>
     /// <param name="scope">Leading digits of the caller's area.</param>
     PlaceReading Read(string typed, string scope);
@@ -42,7 +42,7 @@ public interface IDivisions
     IEnumerable<string> IndustryCodes { get; }
 }
 
-/// <summary>What the name or the code of a place was taken for.</summary>
+/// <summary>The interpretation of the name or code of a place.</summary>
 /// <param name="Fitting">Divisions in the caller's area, or above it.</param>
 /// <param name="Why">A sentence: why none fits, why several do, or how the one was found where that is not plain.</param>
 public sealed record PlaceReading(IReadOnlyList<Division> Fitting, string? Why)

@@ -1,9 +1,9 @@
 namespace Qingjian.Registry.Contract;
 
-/// <summary>What files of sources hold, for other rooms. Answers are scoped to the caller's area.</summary>
+/// <summary>What the files of sources hold, for other modules. Results are scoped to the caller's area.</summary>
 public interface IEntries
 {
-    /// <summary>Entries of a kind that hold on a Beijing day; of several origins that speak of one thing, the one that counts.</summary>
+    /// <summary>Entries of a kind that are valid on a Beijing day; where several origins describe the same subject, the entry that counts.</summary>
     /// <param name="kind">Code as in <c>law/source-entries</c>, e.g. <c>self-monitoring</c>.</param>
     /// <param name="division">Area; null or empty for all.</param>
     /// <param name="which">Whose entries.</param>
@@ -16,7 +16,7 @@ public interface IEntries
 /// <param name="From">First day on which it holds, where that is known.</param>
 public sealed record HeldEntry(string Id, string EnterpriseId, string Division, IReadOnlyDictionary<string, string> Answers, DateOnly? From = null)
 {
-    /// <summary>Only the enterprise itself says so.</summary>
+    /// <summary>Whether only the enterprise itself states this.</summary>
     public bool SelfReported { get; init; }
 
     /// <summary>Last day on which its renewal may be applied for; null when nothing runs out.</summary>

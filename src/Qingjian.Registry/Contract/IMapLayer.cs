@@ -1,6 +1,7 @@
 namespace Qingjian.Registry.Contract;
 
-/// <summary>Things that lie at sources and stand there on the map while they are open, such as clues and tasks. Rooms that have some register one.</summary>
+/// <summary>Entities that are located at sources and shown there on the map while they are open, such as clues and tasks. Modules with such entities register a
+/// layer.</summary>
 public interface IMapLayer
 {
     /// <summary>Name of the layer in addresses, e.g. <c>clues</c>.</summary>
@@ -13,7 +14,7 @@ public interface IMapLayer
     Task<IReadOnlyList<MapMark>> Marks(CancellationToken ct);
 }
 
-/// <summary>One thing on the map.</summary>
+/// <summary>One entity on the map.</summary>
 /// <param name="EnterpriseId">The source at which it lies; null when it belongs to none.</param>
 /// <param name="Title">Its number and whom it is about.</param>
 /// <param name="Kind">What it is, Chinese: 群众举报, 任务.</param>

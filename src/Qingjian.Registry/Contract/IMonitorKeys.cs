@@ -10,7 +10,7 @@ public interface IMonitorKeys
     /// <param name="ct">Cancels.</param>
     Task<bool> Want(Station station, bool atOnce, CancellationToken ct);
 
-    /// <summary>Takes that wish back. A key that was sent stays accepted.</summary>
+    /// <summary>Withdraws the request for a change. A key that was already sent stays accepted.</summary>
     Task<bool> Cancel(Station station, CancellationToken ct);
 
     /// <summary>Notes whether the logger sends to another platform under the same key.</summary>

@@ -27,10 +27,10 @@ public interface IOfficers
     /// <summary>One organisation; null when unknown.</summary>
     Task<OrganisationCard?> Organisation(string organisationId, CancellationToken ct);
 
-    /// <summary>Every bureau of the house that has not closed.</summary>
+    /// <summary>Every bureau of the installation that has not closed.</summary>
     Task<IReadOnlyList<OrganisationCard>> Bureaux(CancellationToken ct);
 
-    /// <summary>Every bureau and branch of the house, whatever the caller's area: whom one may write to.</summary>
+    /// <summary>Every bureau and branch of the installation, whatever the caller's area: the possible addressees.</summary>
     Task<IReadOnlyList<OrganisationCard>> Agencies(CancellationToken ct);
 
     /// <summary>Everybody on post today in the city of a division, by unit and name, whatever the caller's area: whom one may ask to come along.</summary>
@@ -66,11 +66,11 @@ public sealed record Officer(
 /// <param name="Reason">Why, in Chinese.</param>
 public sealed record UnfitPerson(string PersonId, string Name, string Reason)
 {
-    /// <summary>His certificate holds there; one of the <see cref="IAssignmentBars"/> keeps him.</summary>
+    /// <summary>His certificate is valid there, but one of the <see cref="IAssignmentBars"/> bars him.</summary>
     public bool Barred { get; init; }
 }
 
-/// <summary>A person as other rooms see him.</summary>
+/// <summary>A person as other modules see him.</summary>
 /// <param name="PersonId">Object id.</param>
 /// <param name="Name">Name.</param>
 /// <param name="Organisation">His organisation.</param>
@@ -120,7 +120,8 @@ public sealed record OrganisationCard(
     /// <summary>Its 统一社会信用代码; null when not registered.</summary>
     public string? CreditCode { get; init; }
 
-    /// <summary>It as the agency in whose name papers go out. Review, suit and payment go where those of its bureau go, unless it has named its own.</summary>
+    /// <summary>Returns this organisation as the agency in whose name papers are issued. It uses its bureau's review body, court and bank unless it has named
+    /// its own.</summary>
     /// <param name="bureau">Of a branch: the bureau above it.</param>
     public Agency AsAgency(Agency? bureau = null) =>
         new(Id, Name, ShortName, Division, DocumentPrefix, Address, Phone)

@@ -3,7 +3,7 @@ namespace Qingjian.Registry.Contract;
 /// <summary>Registers the factors that an outlet's loggers send. Each holds from a day on, so that earlier days replay as they were judged.</summary>
 public interface IOutletFactors
 {
-    /// <summary>Adds factors in the units of HJ 212, or lets known ones begin earlier, in one act.</summary>
+    /// <summary>Adds factors in the units of HJ 212, or lets known factors begin earlier, in one action.</summary>
     /// <param name="sent">Factors by outlet; outlets that the caller may not see are left out.</param>
     /// <param name="confirmed">A person asked for it. Otherwise an outlet whose factors a person has entered gets no further one.</param>
     /// <param name="ct">Cancels.</param>

@@ -14,7 +14,7 @@ public interface IPatrols
 /// <param name="Division">Division code of the grid.</param>
 public sealed record PatrolRound(string Id, string GridId, string GridName, string Division);
 
-/// <summary>Counts the problems that were reported from rounds. The room that keeps them registers it.</summary>
+/// <summary>Counts the problems that were reported from rounds. The module that stores them registers the implementation.</summary>
 public interface IPatrolFindings
 {
     /// <summary>How many since an instant, by grid; a grid without any is left out.</summary>

@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Contract;
 
-/// <summary>The people and organisations of the caller's area, for whoever keeps more about them.</summary>
+/// <summary>The people and organisations of the caller's area, for modules that store more about them.</summary>
 public interface IPersonnel
 {
     /// <summary>Everybody who has not left, by name.</summary>
@@ -26,10 +26,11 @@ public sealed record CertificateHolder(string Id, string OrganisationId, DateOnl
 /// <summary>A person of an organisation.</summary>
 /// <param name="Id">Object id.</param>
 /// <param name="Name">Name.</param>
-/// <param name="Division">That of his organisation.</param>
+/// <param name="Division">The division of his organisation.</param>
 /// <param name="OrganisationId">His organisation.</param>
 /// <param name="Organisation">Its short name.</param>
-/// <param name="Certified">An enforcement certificate of his holds today. Figures ask <see cref="IOfficerRoll"/>, which knows of training too.</param>
+/// <param name="Certified">He has an enforcement certificate that is valid today. Statistics use <see cref="IOfficerRoll"/>, which considers training
+/// too.</param>
 /// <param name="Left">He has left.</param>
 public sealed record Employee(string Id, string Name, string Division, string OrganisationId, string Organisation, bool Certified, bool Left);
 

@@ -3,16 +3,16 @@ namespace Qingjian.Registry.Contract;
 /// <summary>Who holds a post today and can sign in, whatever the caller's area.</summary>
 public interface IPostHolders
 {
-    /// <summary>By id of everybody who holds a duty: the division code of that post.</summary>
+    /// <summary>By id of everybody who holds a permission: the division code of that post.</summary>
     Task<IReadOnlyDictionary<string, string>> Holding(Permission permission, CancellationToken ct);
 
-    /// <summary>Ids of everybody who holds a duty in a post whose area contains a division.</summary>
+    /// <summary>Ids of everybody who holds a permission in a post whose area contains a division.</summary>
     Task<IReadOnlySet<string>> HoldingIn(Permission permission, string division, CancellationToken ct);
 
-    /// <summary>Names of everybody who holds a duty, the longest in his post first.</summary>
+    /// <summary>Names of everybody who holds a permission, the longest in his post first.</summary>
     Task<IReadOnlyList<string>> Names(Permission permission, CancellationToken ct);
 
-    /// <summary>Ids of the organisations in which somebody holds a duty. A turn given to any other lies before nobody.</summary>
+    /// <summary>Ids of the organisations in which somebody holds a permission. An inbox entry addressed to any other organisation reaches nobody.</summary>
     Task<IReadOnlySet<string>> Staffed(Permission permission, CancellationToken ct);
 
     /// <summary>The person to whom each joined account belongs now, by the id under which it acted before.</summary>
@@ -21,7 +21,7 @@ public interface IPostHolders
     /// <summary>Who holds a post of a role today or from a later day on, by name.</summary>
     Task<IReadOnlyList<PostHolder>> Expected(Role role, CancellationToken ct);
 
-    /// <summary>The caller that the holder of a post is, for work done in his name; null when he can no longer work in it.</summary>
+    /// <summary>Builds the caller for the holder of a post, for work done in his name; null when he can no longer work in that post.</summary>
     Task<Caller?> Of(string postId, CancellationToken ct);
 }
 

@@ -3,7 +3,8 @@ namespace Qingjian.Registry.Contract;
 /// <summary>What officers wrote down of the party in sealed inspection records.</summary>
 public interface IRecordedParties
 {
-    /// <summary>Of the records that the caller sees, the latest first. One that was corrected is left out: the correction is free text.</summary>
+    /// <summary>Lists the parties in the records that the caller sees, the latest first. A corrected record is left out, because the correction is free
+    /// text.</summary>
     Task<IReadOnlyList<RecordedParty>> Of(IReadOnlyCollection<string> enterpriseIds, CancellationToken ct);
 }
 

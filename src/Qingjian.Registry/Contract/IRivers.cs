@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Contract;
 
-/// <summary>What other rooms may ask about the network of rivers.</summary>
+/// <summary>What other modules may ask about the network of rivers.</summary>
 public interface IRivers
 {
     /// <summary>The water that reaches a place within so many metres of its course; null where no river is registered near the place.</summary>
@@ -17,6 +17,6 @@ public sealed record PlaceOnRiver(string Water, double MetresToEnd);
 
 /// <summary>The water upstream of a place.</summary>
 /// <param name="Lines">Its stretches, each in the direction of its flow.</param>
-/// <param name="MetresFrom">The way along the water from a mouth down to the place; null for one that does not drain there.</param>
+/// <param name="MetresFrom">The distance along the water from a mouth down to the place; null for a mouth that does not drain there.</param>
 /// <param name="FarthestOff">How far from the water a mouth may lie, in metres.</param>
 public sealed record WaterAbove(IReadOnlyList<IReadOnlyList<Coordinates>> Lines, Func<Coordinates, double?> MetresFrom, double FarthestOff);

@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Contract;
 
-/// <summary>What the registry must know of factors and standards to check what people enter. Answered by the room that holds the law;
-/// Registry only asks.</summary>
+/// <summary>What the registry must know of factors and standards to check what people enter. Implemented by the module that holds the law; Registry only calls
+/// it.</summary>
 public interface ISourceRules
 {
     /// <summary>Every factor a form may offer, by code.</summary>

@@ -1,13 +1,13 @@
 namespace Qingjian.Registry.Contract;
 
-/// <summary>Finds things for the one search box. Every room may register one (<c>services.AddScoped&lt;ISourceSearch, …&gt;()</c>);
-/// <c>GET /api/search</c> asks them all and joins the answers in <see cref="Order"/>.</summary>
+/// <summary>Finds entities for the shared search box. Every module may register an implementation (<c>services.AddScoped&lt;ISourceSearch, …&gt;()</c>); <c>GET
+/// /api/search</c> calls them all and joins the results in <see cref="Order"/>.</summary>
 public interface ISourceSearch
 {
     /// <summary>Place among the answers, small first: enterprises 10, monitors 20, people 30, orders 40, cases 50.</summary>
     int Order { get; }
 
-    /// <summary>It finds matters, which the pages get from <c>GET /api/search/matters</c>.</summary>
+    /// <summary>Whether this search finds matters, which the pages get from <c>GET /api/search/matters</c>.</summary>
     bool FindsMatters => false;
 
     /// <summary>At most <paramref name="max"/> hits for the trimmed text, scoped to the caller. Must be quick (well under 0.1 s).</summary>

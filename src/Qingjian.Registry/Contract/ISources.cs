@@ -3,10 +3,11 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Contract;
 
-/// <summary>What other rooms may ask about sources. All answers are scoped to the caller of the present scope: a foreign object is null.</summary>
+/// <summary>What other modules may ask about sources. All results are scoped to the caller of the current scope: an object that is not his to see is
+/// null.</summary>
 public interface ISources
 {
-    /// <summary>One enterprise, or null. A merged file means the one that took its place.</summary>
+    /// <summary>One enterprise, or null. The id of a merged file returns the file that replaced it.</summary>
     Task<SourceEnterprise?> Enterprise(string id, CancellationToken ct);
 
     /// <summary>Several enterprises by id; unknown and foreign ones are left out.</summary>
@@ -18,7 +19,7 @@ public interface ISources
     /// <summary>The plants of the company with this credit code. <see cref="Plants.Pick"/> finds the one that is meant.</summary>
     Task<IReadOnlyList<SourceEnterprise>> PlantsOf(string creditCode, CancellationToken ct);
 
-    /// <summary>The ids of its plants in all areas, whoever asks: for what is counted against the company.</summary>
+    /// <summary>The ids of the company's plants in all areas, whoever asks: for what is counted against the company.</summary>
     Task<IReadOnlyList<string>> AllPlantIds(string creditCode, CancellationToken ct);
 
     /// <summary>Whether the name of a source is that of a plant, or may be, so that it cannot stand as the party of a paper.</summary>
@@ -37,35 +38,35 @@ public interface ISources
     /// <summary>Every enterprise the caller may see, by name: for counts over all of them.</summary>
     Task<IReadOnlyList<SourceEnterprise>> AllEnterprises(CancellationToken ct);
 
-    /// <summary>Only the industry code of each of them, by its id.</summary>
+    /// <summary>The industry code of every enterprise that the caller may see, by its id.</summary>
     Task<IReadOnlyDictionary<string, string>> Industries(CancellationToken ct);
 
-    /// <summary>The same of some enterprises, and maybe of others too.</summary>
+    /// <summary>The industry codes of the given enterprises; the result may include others too.</summary>
     Task<IReadOnlyDictionary<string, string>> Industries(IReadOnlyCollection<string> ids, CancellationToken ct);
 
-    /// <summary>Those of them in the square around a place that holds a circle of so many metres.</summary>
+    /// <summary>The enterprises in the square that encloses a circle of the given radius around a place.</summary>
     Task<IReadOnlyList<SourceEnterprise>> EnterprisesAround(Coordinates place, double metres, CancellationToken ct);
 
     /// <summary>The open outlets of a medium that lie in that square, or whose enterprise does.</summary>
     Task<IReadOnlyList<SourceOutlet>> OutletsAround(Coordinates place, double metres, Medium medium, CancellationToken ct);
 
-    /// <summary>Ids of those that are 重点排污单位 today: on the yearly list, or tagged.</summary>
+    /// <summary>Ids of the enterprises that are 重点排污单位 today: on the yearly list, or tagged.</summary>
     Task<IReadOnlySet<string>> KeyUnits(CancellationToken ct);
 
-    /// <summary>Those of them that work, by name; within an area where one is named.</summary>
+    /// <summary>The 重点排污单位 that are operating, by name; within an area if one is given.</summary>
     Task<List<WorkingSource>> WorkingKeyUnits(string? division, CancellationToken ct);
 
-    /// <summary>The same as the rows of a dataset.</summary>
+    /// <summary>The operating 重点排污单位 as the rows of a dataset.</summary>
     /// <param name="division">The area.</param>
     /// <param name="fields">What is asked.</param>
     /// <param name="apart">Ids of the units about which the dataset knows something. The others may come as one row of their area, without an id.</param>
     /// <param name="ct">Cancels.</param>
     Task<IReadOnlyList<CountedRow>> CountKeyUnits(string? division, RowFields fields, IReadOnlyCollection<string?> apart, CancellationToken ct);
 
-    /// <summary>All sources that work, in any order; within an area where one is named.</summary>
+    /// <summary>All sources that are operating, in any order; within an area if one is given.</summary>
     Task<List<WorkingSource>> Working(string? division, CancellationToken ct);
 
-    /// <summary>Whether one is a 重点排污单位 today, without reading all.</summary>
+    /// <summary>Whether an enterprise is a 重点排污单位 today, without reading all of them.</summary>
     Task<bool> IsKeyUnit(string enterpriseId, CancellationToken ct);
 
     /// <summary>Those of some enterprises whose file said 停产 or 关闭 at the beginning or the end of a Beijing day.</summary>
@@ -80,7 +81,7 @@ public interface ISources
     /// <summary>Every open outlet the caller may see: for runs over all of them.</summary>
     Task<IReadOnlyList<SourceOutlet>> AllOutlets(CancellationToken ct);
 
-    /// <summary>Those of them that have or had a logger. They are few among many, and all that monitoring goes through.</summary>
+    /// <summary>The open outlets that have or had a logger. They are a small share of all outlets, and the only ones that monitoring processes.</summary>
     Task<IReadOnlyList<SourceOutlet>> MonitoredOutlets(CancellationToken ct);
 
     /// <summary>Ids of the open outlets to which a standard that meets the condition is or was applied.</summary>
@@ -91,24 +92,25 @@ public interface ISources
     /// <summary>Factors of an outlet and where its limits come from on a Beijing day; null for an unknown outlet.</summary>
     Task<OutletDuties?> DutiesOf(string outletId, DateOnly day, CancellationToken ct);
 
-    /// <summary>The same for some outlets at once, by outlet id; closed ones too, unknown ones are left out.</summary>
+    /// <summary>The factors and limits of several outlets on a Beijing day, by outlet id; closed outlets are included, and unknown ones are left out.</summary>
     Task<IReadOnlyDictionary<string, OutletDuties>> DutiesOf(IReadOnlyCollection<string> outletIds, DateOnly day, CancellationToken ct);
 
-    /// <summary>The duties of some outlets on the first possible day and on each day on which a standard or limit of theirs begins or has ended, in the order
-    /// of the days, by outlet id.</summary>
+    /// <summary>The monitoring obligations of the given outlets on the first possible day and on each day on which a standard or limit of theirs begins or has
+    /// ended, in date order, by outlet id.</summary>
     Task<IReadOnlyDictionary<string, List<OutletDuties>>> DutiesOverTime(IReadOnlyCollection<string> outletIds, CancellationToken ct);
 
     /// <summary>Codes of the factors that any outlet of the caller has, with a logger or without.</summary>
     Task<IReadOnlyList<string>> FactorCodes(CancellationToken ct);
 
-    /// <summary>The duties of all <see cref="MonitoredOutlets"/> at once, by outlet id.</summary>
+    /// <summary>The monitoring obligations of all <see cref="MonitoredOutlets"/> at once, by outlet id.</summary>
     Task<IReadOnlyDictionary<string, OutletDuties>> MonitoredDuties(DateOnly day, CancellationToken ct);
 
-    /// <summary>The media of such outlets in the whole installation, whoever asks, and the numbers of the standards that hold for any on the day.</summary>
+    /// <summary>The media of the monitored outlets in the whole installation, whoever asks, and the numbers of the standards that apply to any of them on the
+    /// day.</summary>
     Task<(IReadOnlyList<Medium> Media, IReadOnlyList<string> Standards)> MonitoredUnder(DateOnly day, CancellationToken ct);
 }
 
-/// <summary>An enterprise as other rooms see it.</summary>
+/// <summary>An enterprise as other modules see it.</summary>
 /// <param name="Id">Object id.</param>
 /// <param name="Name">Full name; of a company with several plants, that of the plant.</param>
 /// <param name="CreditCode">统一社会信用代码, or null.</param>
@@ -123,7 +125,7 @@ public interface ISources
 /// <param name="ContactPhone">His number: personal, never public.</param>
 /// <param name="Longitude">Degrees CGCS2000.</param>
 /// <param name="Latitude">Degrees CGCS2000.</param>
-/// <param name="State">Whether it works.</param>
+/// <param name="State">Whether it is operating.</param>
 /// <param name="Tags">E.g. 重点排污单位.</param>
 public sealed record SourceEnterprise(
     string Id,
@@ -157,7 +159,7 @@ public sealed record SourceEnterprise(
     public string Kind { get; init; } = "industry";
 }
 
-/// <summary>An outlet as other rooms see it.</summary>
+/// <summary>An outlet as other modules see it.</summary>
 /// <param name="Id">Object id.</param>
 /// <param name="EnterpriseId">Its enterprise.</param>
 /// <param name="EnterpriseName">Name of the enterprise.</param>

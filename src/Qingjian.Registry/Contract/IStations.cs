@@ -6,7 +6,7 @@ public interface IStations
     /// <summary>The station of an MN, letter case aside, also one of <see cref="IOtherLoggers"/>; null when it is not registered.</summary>
     Station? Find(ReadOnlySpan<char> mn);
 
-    /// <summary>The same for the bytes of a packet (ASCII, at most 64).</summary>
+    /// <summary>The station of an MN given as the bytes of a packet (ASCII, at most 64).</summary>
     Station? Find(ReadOnlySpan<byte> mn);
 
     /// <summary>The stations of enterprises in the present snapshot: those that are supervised, counted and listed.</summary>
@@ -15,16 +15,16 @@ public interface IStations
     /// <summary>The stations of <see cref="IOtherLoggers"/>.</summary>
     IReadOnlyCollection<Station> Others => [];
 
-    /// <summary>Stations that speak, spoke or will speak for an outlet, by MN; asked for every outlet-hour, so it is answered from an index.</summary>
+    /// <summary>Stations that report, reported or will report for an outlet, by MN. Called for every outlet-hour, so it is answered from an index.</summary>
     IReadOnlyList<Station> SpeakingFor(string outletId);
 
-    /// <summary>Counts snapshots from 1; a change means: look again.</summary>
+    /// <summary>The number of the snapshot, from 1; when it changes, readers must read again.</summary>
     long Generation { get; }
 
     /// <summary>Reads the whole registry again at once; harmless at any time.</summary>
     Task Reload(CancellationToken ct);
 
-    /// <summary>Reads at least what acts have changed since.</summary>
+    /// <summary>Reloads at least what actions have changed since the last read.</summary>
     Task Refresh(CancellationToken ct) => Reload(ct);
 }
 
@@ -47,7 +47,7 @@ public interface IStations
 /// <param name="MinInterval">Minute-data interval.</param>
 /// <param name="DataTimeIsPeriodEnd">The logger labels periods by their end.</param>
 /// <param name="SuccessorId">The monitor that continues its series, or null.</param>
-/// <param name="Bindings">For which outlets it speaks, by days.</param>
+/// <param name="Bindings">The outlets for which it reports, with their days.</param>
 public sealed record Station(
     string MonitorId,
     string Mn,
@@ -79,7 +79,7 @@ public sealed record Station(
     /// <summary>SM4 key of HJ 212-2025, 16 bytes; empty while its packets are plain.</summary>
     public ReadOnlyMemory<byte> Key { get; init; }
 
-    /// <summary>The key before it, still tried; empty when there is none.</summary>
+    /// <summary>The previous key, which is still tried; empty when there is none.</summary>
     public ReadOnlyMemory<byte> KeyBefore { get; init; }
 
     /// <summary>A key that was sent to it and is not confirmed; empty when there is none.</summary>
@@ -103,16 +103,16 @@ public sealed record Station(
     /// <summary>Whether it sends to another platform under the same key; null until a person has said so.</summary>
     public bool? KeyShared { get; init; }
 
-    /// <summary>Its registered password does not open, because a sealing key is missing; <see cref="Password"/> is empty and means nothing.</summary>
+    /// <summary>Its registered password cannot be decrypted, because a sealing key is missing; <see cref="Password"/> is empty and means nothing.</summary>
     public bool PasswordLost { get; init; }
 
-    /// <summary>The same of its SM4 key.</summary>
+    /// <summary>Its SM4 key cannot be decrypted, because a sealing key is missing.</summary>
     public bool KeyLost { get; init; }
 
     /// <summary>Whether a key is registered.</summary>
     public bool HasKey => !Key.IsEmpty;
 
-    /// <summary>The outlet a factor of a Beijing day belongs to; null when the logger speaks for none that day.</summary>
+    /// <summary>The outlet that a factor belongs to on a Beijing day; null when the logger reports for none that day.</summary>
     public StationBinding? OutletOf(string code, DateOnly day)
     {
         foreach (var binding in Bindings)
@@ -122,7 +122,7 @@ public sealed record Station(
     }
 }
 
-/// <summary>A logger speaks for an outlet on these days.</summary>
+/// <summary>A logger reports for an outlet on these days.</summary>
 /// <param name="OutletId">The outlet.</param>
 /// <param name="OutletName">Its name.</param>
 /// <param name="OutletCode">DA or DW and digits.</param>

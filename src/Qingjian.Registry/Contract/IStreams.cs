@@ -3,7 +3,7 @@ namespace Qingjian.Registry.Contract;
 /// <summary>Asks whether a video stream answers, under the guards of the cameras: only addresses in <c>Cameras:Networks</c> are called.</summary>
 public interface IStreams
 {
-    /// <summary>Why it does not answer, in Chinese; empty when it does. Null when the house may not call it.</summary>
+    /// <summary>Why the address does not answer, in Chinese; empty when it does. Null when the program may not call it.</summary>
     /// <param name="address">An absolute rtsp, http or https address.</param>
     /// <param name="ct">Cancels.</param>
     Task<string?> Fault(string address, CancellationToken ct);

@@ -1,17 +1,17 @@
 namespace Qingjian.Registry.Contract;
 
-/// <summary>Environmental service bodies, for whoever names one. A name that nobody registered is as good.</summary>
+/// <summary>Environmental service bodies, for forms that name one. An unregistered name is accepted too.</summary>
 public interface IThirdParties
 {
     /// <summary>Who is barred today.</summary>
     Task<Bars> Now(CancellationToken ct);
 
-    /// <summary>Names to offer: of all that are not barred today.</summary>
+    /// <summary>The names to offer: those of all bodies that are not barred today.</summary>
     Task<IReadOnlyList<string>> Offered(CancellationToken ct);
 
-    /// <summary>The same with their ids.</summary>
+    /// <summary>The names to offer, by the id of their body.</summary>
     Task<IReadOnlyDictionary<string, string>> NamesById(CancellationToken ct);
 
-    /// <summary>Ids of the registered bodies by the key of each name that they bear or bore.</summary>
+    /// <summary>Ids of the registered bodies, by the key of each present or former name.</summary>
     Task<IReadOnlyDictionary<string, string>> ByName(CancellationToken ct);
 }

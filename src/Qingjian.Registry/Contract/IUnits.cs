@@ -3,7 +3,7 @@ namespace Qingjian.Registry.Contract;
 /// <summary>The units that a form can name: the bureau's own organisations and the outside departments.</summary>
 public interface IUnits
 {
-    /// <summary>All that are in use, whatever the caller's area.</summary>
+    /// <summary>Loads all units that are in use, whatever the caller's area.</summary>
     Task<UnitBook> Book(CancellationToken ct);
 }
 

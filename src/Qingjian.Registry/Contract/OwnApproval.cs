@@ -4,10 +4,10 @@ namespace Qingjian.Registry.Contract;
 /// bureau may; the time line then says that he did.</summary>
 public static class OwnApproval
 {
-    /// <summary>What the line of the time line ends with.</summary>
+    /// <summary>The suffix of the history entry.</summary>
     public const string Noted = "（批准人是本件的经办人）";
 
-    /// <summary>Why the caller may not approve a thing of a division that he handles himself; null when he may.</summary>
+    /// <summary>Why the caller may not approve an entity of a division that he handles himself; null when he may.</summary>
     public static async Task<Refusal?> LeaveToAnother(this IPostHolders holders, Permission permission, string division, UnitOfWork work)
     {
         ArgumentNullException.ThrowIfNull(holders);

@@ -32,7 +32,7 @@ public static partial class Plants
     /// <summary>A credit code as lists write it, normalised and without the number of a site in brackets behind it: …821(01).</summary>
     public static string CodeOf(string? typed) => SiteMark().Replace(CodeText.Normalise(typed, out _), "");
 
-    /// <summary>The plant that is meant. Of several the permit decides, else the name; where neither does, the refusal names them.</summary>
+    /// <summary>Picks the plant that is meant. Among several, the permit decides, then the name; if neither does, the refusal lists the plants.</summary>
     /// <param name="plants">The plants of one company; at least one.</param>
     /// <param name="name">Name as given, if any.</param>
     /// <param name="permitNo">Number of the permit as given, if any.</param>
@@ -49,8 +49,8 @@ public static partial class Plants
             : Refusal.Of("plant-unclear", $"这个单位有{plants.Count}个厂区：{Named(plants)}。请改填其中一个厂区的名称或者排污许可证编号。");
     }
 
-    /// <summary>Whether two sources of one credit code are the same plant. Two permits decide; else another plant has both another name and another
-    /// site.</summary>
+    /// <summary>Whether two sources with one credit code are the same plant. If both have permits, those decide; otherwise the plants differ only if both name
+    /// and site differ.</summary>
     public static bool AreOne(IPlant one, IPlant other)
     {
         ArgumentNullException.ThrowIfNull(one);

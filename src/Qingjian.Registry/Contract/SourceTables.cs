@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Contract;
 
-/// <summary>Tables of a room whose rows lie where their source lies, and go along when it comes to another area. None is vouched for.</summary>
+/// <summary>Tables of a module whose rows belong to the area of their source, and move with the source to another area. None is tamper-evident.</summary>
 /// <param name="Plain">Each has <c>enterprise_id</c> and <c>division</c>.</param>
-/// <param name="Living">The same for things with a life, whose lines in the inbox go along too.</param>
+/// <param name="Living">Such tables of entities with a state machine, whose inbox entries move too.</param>
 public sealed record SourceTables(IReadOnlyList<string> Plain, IReadOnlyList<string> Living);

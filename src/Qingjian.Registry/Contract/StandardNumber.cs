@@ -13,7 +13,7 @@ public static partial class StandardNumber
                     : $"GB{(found.Groups["advice"].Success ? "/T" : "")} {found.Groups["serial"]}-{found.Groups["year"]}"
             );
 
-    /// <summary>What two spellings of one number have in common.</summary>
+    /// <summary>A key that is equal for all spellings of one number.</summary>
     public static string Key(string number) => CodeText.Normalise(number, out _);
 
     [GeneratedRegex(

@@ -3,7 +3,7 @@ namespace Qingjian.Registry.Contract;
 /// <summary>For readers that need either a few sources or all.</summary>
 public static class WantedSources
 {
-    /// <summary>The sources of some ids; all for null.</summary>
+    /// <summary>Loads the sources with the given ids; all sources for null.</summary>
     public static async Task<IEnumerable<SourceEnterprise>> Wanted(this ISources sources, IReadOnlyCollection<string>? ids, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(sources);

@@ -16,7 +16,7 @@ public enum Datum
     Bd09,
 }
 
-/// <summary>Whether an enterprise works.</summary>
+/// <summary>Whether an enterprise is operating.</summary>
 public enum EnterpriseState
 {
     /// <summary>在产.</summary>
@@ -39,7 +39,7 @@ public enum UnitAge
     Existing,
 }
 
-/// <summary>Which mean a limit speaks of.</summary>
+/// <summary>The averaging period of a limit.</summary>
 public enum LimitPeriod
 {
     /// <summary>小时均值.</summary>

@@ -26,7 +26,7 @@ internal sealed record CreditTable(
     IReadOnlyList<CreditMeasure> Measures
 )
 {
-    /// <summary>Points and level after what was taken off; what was struck out does not count.</summary>
+    /// <summary>Calculates points and level after the deductions; those that were struck out do not count.</summary>
     public (int Points, CreditLevel Level) Score(IReadOnlyCollection<Deduction> deductions)
     {
         var standing = deductions.Where(each => each.StruckFor is null).ToList();

@@ -37,7 +37,7 @@ internal enum RatingState
 /// <summary>Points taken off, with what proves it.</summary>
 /// <param name="Code">Rule of the table.</param>
 /// <param name="Name">Its Chinese name, as it was then.</param>
-/// <param name="Points">Taken off, before the most of the rule.</param>
+/// <param name="Points">Points deducted, before the rule's cap applies.</param>
 /// <param name="Veto">The worst level at once.</param>
 /// <param name="On">Beijing day.</param>
 /// <param name="What">Number of the matter.</param>
@@ -45,7 +45,7 @@ internal enum RatingState
 /// <param name="StruckFor">Why it no longer counts; null while it does.</param>
 internal sealed record Deduction(string Code, string Name, int Points, bool Veto, DateOnly On, string What, string Path, string? StruckFor = null)
 {
-    /// <summary>What all deductions of its rule take off at most; null where an earlier version did not note it.</summary>
+    /// <summary>The cap on the total of all deductions under its rule; null if an earlier version did not record it.</summary>
     public int? Most { get; init; }
 }
 
@@ -62,17 +62,17 @@ internal sealed class CreditRating : IStateful<RatingState>, IOfEnterprise
     public int Points { get; set; }
     public CreditLevel Level { get; set; }
 
-    /// <summary>Who worked out the first result does not decide on objections to it.</summary>
+    /// <summary>Who made the initial rating; that person does not decide on objections to it.</summary>
     public required string RatedBy { get; init; }
     public DateTimeOffset RatedAt { get; init; }
 
     /// <summary>The enterprise had no account when it was rated, so only a notice on paper starts its time for objections.</summary>
     public bool WithoutAccount { get; init; }
 
-    /// <summary>Beijing day on which it received the result on paper.</summary>
+    /// <summary>The Beijing day on which the enterprise received the result on paper.</summary>
     public DateOnly? ToldOn { get; set; }
 
-    /// <summary>Nothing shows that it knows the result: neither a notice nor an objection of its own.</summary>
+    /// <summary>Nothing shows that the enterprise knows the result: neither a notice nor an objection of its own.</summary>
     public bool Untold => WithoutAccount && ToldOn is null && AskedAt is null;
 
     /// <summary>Last Beijing day for objections; it does not bind the enterprise while that is <see cref="Untold"/>.</summary>

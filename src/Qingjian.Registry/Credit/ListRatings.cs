@@ -23,10 +23,10 @@ internal static class ListRatings
         DateOnly? ToldOn
     )
     {
-        /// <summary>The last day for objections as people read it, or that their time has not begun.</summary>
+        /// <summary>The last day for objections as text, or a note that the period has not begun.</summary>
         public string ObjectionEnd => NotBegun ? "未起算" : $"{ObjectUntil:yyyy-MM-dd}";
 
-        // An objection does not start the time: without a notice it cannot be late.
+        // An objection does not start the period: without a notice it cannot be late.
         internal bool NotBegun => WithoutAccount && ToldOn is null;
     }
 

@@ -7,7 +7,7 @@ internal sealed record Plea(
     [FormField("证明材料", Optional = true, Hint = "如校准记录、整改报告、复测报告。")] IReadOnlyList<string>? FileIds = null
 ) : IRequest, IHasReason
 {
-    /// <summary>Puts it into the rating; refuses files that have not arrived.</summary>
+    /// <summary>Enters the plea into the rating; refuses files whose upload has not finished.</summary>
     public async Task<Refusal?> Enter(CreditRating rating, FileStore files, UnitOfWork work)
     {
         IReadOnlyList<string> proofs = [.. (FileIds ?? []).Distinct()];

@@ -2,12 +2,12 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Credit;
 
-/// <summary>Works out the credit of enterprises from what stands on record against them.</summary>
+/// <summary>Calculates the credit of enterprises from what is on record against them.</summary>
 internal sealed class Rate(IEnumerable<IConduct> rooms, CreditLaw law)
 {
     public static DateOnly LastDay(int year) => new(year, 12, 31);
 
-    /// <summary>What is taken off for a span of Beijing days, both counted, latest first; who has a clean record is left out.</summary>
+    /// <summary>The deductions for a span of Beijing days, both included, latest first; enterprises with a clean record are left out.</summary>
     public async Task<ILookup<string, Deduction>> Deductions(IReadOnlyCollection<string> enterprises, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var found = new List<(string Id, Deduction Deduction)>();

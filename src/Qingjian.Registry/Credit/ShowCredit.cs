@@ -12,7 +12,7 @@ internal static class ShowCredit
     /// <param name="Points">Points of the last twelve months.</param>
     /// <param name="LiveLevel">The level they would give.</param>
     /// <param name="Deductions">What takes points off now.</param>
-    /// <param name="Risk">How risky it is; null for a past day and before the first count.</param>
+    /// <param name="Risk">The risk rating; null for a past day and before the first calculation.</param>
     internal sealed record View(
         string? RatingId,
         int? Year,
@@ -55,7 +55,7 @@ internal static class ShowCredit
     }
 }
 
-/// <summary>Tells the lists of sources whose published credit is bad.</summary>
+/// <summary>Reports enterprises with bad published credit to the lists of sources.</summary>
 internal sealed class CreditConduct(RegistryDb db) : IConduct
 {
     public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)
@@ -76,7 +76,7 @@ internal sealed class CreditConduct(RegistryDb db) : IConduct
     }
 }
 
-/// <summary>Answers other rooms about published credit.</summary>
+/// <summary>Answers other modules' queries about published credit.</summary>
 internal sealed class CreditQuestions(RegistryDb db) : ICredit
 {
     public async Task<IReadOnlyList<PublishedCredit>> Of(string enterpriseId, CancellationToken ct) =>

@@ -4,7 +4,7 @@ namespace Qingjian.Registry.Credit;
 internal sealed class StrikeDeductions(CreditLaw law) : EntityAction<CreditRating, StrikeDeductions.Request>
 {
     /// <param name="Reason">Answer to the enterprise.</param>
-    /// <param name="Struck">Places of the deductions that no longer count, from 0; empty keeps the result.</param>
+    /// <param name="Struck">Indexes of the deductions that no longer count, from 0; empty keeps the result.</param>
     internal sealed record Request(long Version, string Reason, IReadOnlyList<int> Struck) : IRequest, IHasReason;
 
     public override Task<Refusal?> Guard(CreditRating entity, UnitOfWork work) =>

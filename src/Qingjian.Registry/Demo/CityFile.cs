@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Demo;
 
-/// <summary>The invented city as it lies in <c>demo/city.json</c>; the simulator reads the same file.</summary>
+/// <summary>The invented city as stored in <c>demo/city.json</c>; the simulator reads the same file.</summary>
 internal sealed record CityFile(
     string About,
     string Division,
@@ -16,7 +16,8 @@ internal sealed record CityFile(
     /// <summary>A reach, with the code of the one it flows into.</summary>
     internal sealed record River(string Code, string Water, string? Next, IReadOnlyList<double[]> Line);
 
-    /// <summary>An entry of the files of an industry; under an empty key, of all. {name} and its like stand for what the enterprise has.</summary>
+    /// <summary>An entry for the files of an industry; under the empty key, for all industries. {name} and similar placeholders are replaced with the
+    /// enterprise's values.</summary>
     internal sealed record Said(string Kind, IReadOnlyDictionary<string, string> Answers, string Origin = "bureau");
 
     internal sealed record Body(
@@ -71,10 +72,10 @@ internal sealed record CityFile(
         Intake? Inlet = null
     );
 
-    /// <summary>A logger that measures what flows into the works; it speaks for no outlet.</summary>
+    /// <summary>A logger that measures what flows into the works; it reports for no outlet.</summary>
     internal sealed record Intake(Logger Logger, IReadOnlyList<Substance> Factors);
 
-    /// <summary>Electricity monitoring: the logger; its meters are furnished by the room that reads them.</summary>
+    /// <summary>Electricity monitoring: the logger; its meters are seeded by the module that reads them.</summary>
     internal sealed record Wiring(Logger Logger, string Habit, IReadOnlyList<Device> Points, string Linkage);
 
     internal sealed record Device(string Code, string Name, string Kind, decimal RatedKw);

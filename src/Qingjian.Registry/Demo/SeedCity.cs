@@ -12,8 +12,8 @@ using Monitor = Qingjian.Registry.Sources.Monitor;
 
 namespace Qingjian.Registry.Demo;
 
-/// <summary>Furnishes an empty house with the invented demo city: organisations, people with accounts and certificates, sources. Does nothing in a house that
-/// has any.</summary>
+/// <summary>Seeds an empty installation with the invented demo city: organisations, people with accounts and certificates, sources. Does nothing in an
+/// installation that has any of these.</summary>
 internal sealed class SeedCity(
     RegistryDb registry,
     SignInDb signIn,
@@ -35,7 +35,7 @@ internal sealed class SeedCity(
             await ActivatorUtilities.CreateInstance<SeedRecords>(scope.ServiceProvider, now).Seed(city, played: present is not null, ct);
     }
 
-    /// <returns>Division of the city that was made; null in a house that has any.</returns>
+    /// <returns>Division of the city that was created; null in an installation that is not empty.</returns>
     private async Task<string?> Seed(string file, CancellationToken ct)
     {
         if (await signIn.Accounts.AnyAsync(ct) || await registry.Enterprises.AnyAsync(ct))
@@ -64,7 +64,7 @@ internal sealed class SeedCity(
             })
         );
         var people = city.People.ToDictionary(p => p.Key, p => Human(p, bodies));
-        // The city is older than the house, so its files can be read as of past days.
+        // The city's data are dated before the installation, so its files can be read as of past days.
         foreach (var row in registry.ChangeTracker.Entries<IKeepsHistory>())
             row.Entity.Since = BeijingTime.StartOf(Since);
         await registry.Commit(new AuditRecord("demo.seed", "city", city.Division, "建立演示城市的单位、人员和污染源"), ct);
@@ -178,7 +178,7 @@ internal sealed class SeedCity(
         return enterprise;
     }
 
-    // Speaks for no outlet: what it sends is read by those who name it.
+    // Adds a logger that reports for no outlet; its data are read by the modules that name it.
     private void Beside(Enterprise firm, CityFile.Logger logger, string name, Vocabulary.Medium medium, ProtocolEdition edition) =>
         registry.Monitors.Add(
             new Monitor

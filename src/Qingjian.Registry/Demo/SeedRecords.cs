@@ -87,7 +87,7 @@ internal sealed class SeedRecords(
             await ratings.Commit(first!, work);
     }
 
-    // Nothing has happened later than today.
+    // A day in March, but never later than today.
     private DateOnly InMarch(int year, int day) => new[] { new DateOnly(year, 3, day), BeijingTime.DayOf(now) }.Min();
 
     private void Grids(string city, IReadOnlyList<string> counties)

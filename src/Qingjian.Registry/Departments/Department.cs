@@ -10,7 +10,7 @@ internal enum DepartmentState
     [Label("已停用", Tone.Paused)]
     Retired,
 
-    /// <summary>It was a double; its names mean the other now.</summary>
+    /// <summary>The department was a duplicate; its names now mean the one it was merged into.</summary>
     [Label("已合并", Tone.Paused)]
     Merged,
 }
@@ -29,7 +29,7 @@ internal sealed class Department : IStateful<DepartmentState>, IInstallationWide
     public required string Area { get; set; }
     public string AreaName { get; set; } = "";
 
-    /// <summary>Where the row only keeps the other names of one of the bureau's own organisations: that one.</summary>
+    /// <summary>The id of one of the bureau's own organisations, if this row only stores the other names of that organisation.</summary>
     public string? OrganisationId { get; init; }
     public string Address { get; set; } = "";
 
@@ -49,7 +49,7 @@ internal sealed class Department : IStateful<DepartmentState>, IInstallationWide
     public void AlsoCalled(IEnumerable<string> names) =>
         OtherNames = string.Join('、', Split(OtherNames).Concat(names).Where(name => UserInput.NameKey(name) != UserInput.NameKey(Name)).DistinctBy(UserInput.NameKey));
 
-    /// <summary>Why this caller may not change it: it is another city's.</summary>
+    /// <summary>Refuses a change by a caller from another city.</summary>
     public Refusal? Foreign(Caller caller) =>
         Area.StartsWith(caller.Division[..Math.Min(4, caller.Division.Length)], StringComparison.Ordinal)
             ? null

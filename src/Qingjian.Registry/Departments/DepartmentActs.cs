@@ -46,7 +46,7 @@ internal sealed class EditDepartment(IUnits units, IDivisions divisions) : Entit
         ];
 }
 
-/// <summary>合并 of a double: all its names mean the other unit from now on.</summary>
+/// <summary>合并 of a duplicate: all its names mean the other unit from now on.</summary>
 internal sealed class MergeDepartment(IUnits units, OtherNames others) : EntityAction<Department, MergeDepartment.Request>
 {
     internal sealed record Request(long Version, [FormField("合并到", Picker = Picker.Unit, Hint = "以前交给它的事项，此后都算在所选的单位名下")] string Into) : IRequest;
@@ -105,7 +105,7 @@ internal sealed class OtherNames(RegistryDb db, IDivisions divisions, Workflow<D
             .OrderBy(each => each.Id)
             .FirstOrDefaultAsync(each => each.State == DepartmentState.InUse && (each.Id == unit.Id || each.OrganisationId == unit.Id), ct);
 
-    /// <summary>As part of another act.</summary>
+    /// <summary>Adds the names as part of another action.</summary>
     public async Task<Refusal?> Add(NamedUnit unit, IReadOnlyList<string> names, UnitOfWork work)
     {
         if (await RowOf(db, unit, work.Cancellation) is { } row)
@@ -117,7 +117,7 @@ internal sealed class OtherNames(RegistryDb db, IDivisions divisions, Workflow<D
         return null;
     }
 
-    /// <summary>In a commit of its own.</summary>
+    /// <summary>Adds the names in a commit of their own.</summary>
     public async Task<Refusal?> Keep(NamedUnit unit, IReadOnlyList<string> names, CancellationToken ct)
     {
         if (await RowOf(db, unit, ct) is { } row)

@@ -18,10 +18,10 @@ internal static class DepartmentsModule
         DepartmentState State
     );
 
-    /// <param name="Usual">Departments that most places have and the register has not.</param>
+    /// <param name="Usual">Departments that most places have and the register lacks.</param>
     internal sealed record Offers(IReadOnlyList<NamedUnit> Units, IReadOnlyList<UsualDepartment> Usual);
 
-    /// <param name="Name">With his unit where two have one name.</param>
+    /// <param name="Name">Includes the unit when two colleagues share a name.</param>
     internal sealed record ColleagueOffer(string Id, string Name, string Unit);
 
     internal sealed record Spelling(

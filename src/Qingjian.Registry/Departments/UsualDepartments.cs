@@ -28,7 +28,7 @@ internal static class UsualDepartments
         ("教育局", null, "教育局"),
     ];
 
-    /// <summary>Of a county: its own, those of its towns and of its city. Of a city: its own and those of its counties.</summary>
+    /// <summary>For a county: its own departments and those of its towns and its city. For a city: its own and those of its counties.</summary>
     public static IEnumerable<UsualDepartment> For(string division, IDivisions divisions)
     {
         var (here, city) = (division[..6], DivisionScope.CityOf(division));

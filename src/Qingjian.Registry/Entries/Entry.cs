@@ -2,8 +2,8 @@ using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Entries;
 
-/// <summary>档案条目: what one origin says of one thing of a source, such as a boiler, an approval or the officer in charge. Another origin that speaks of the
-/// same thing has an entry of its own; <see cref="EntryKind.Origins"/> says which one counts.</summary>
+/// <summary>档案条目: what one origin says about one subject of a source, such as a boiler, an approval or the officer in charge. Another origin that describes the
+/// same subject has an entry of its own; <see cref="EntryKind.Origins"/> says which entry counts.</summary>
 [StoredName("registry.entry")]
 internal sealed class Entry : IDivisionScoped, IOfEnterprise, IVersioned, IKeepsHistory
 {
@@ -14,7 +14,7 @@ internal sealed class Entry : IDivisionScoped, IOfEnterprise, IVersioned, IKeeps
     /// <summary>Code of its <see cref="EntryKind"/>.</summary>
     public required string Kind { get; init; }
 
-    /// <summary>What tells it from others of its kind, e.g. MF0101.</summary>
+    /// <summary>The name that distinguishes the entry from others of its kind, e.g. MF0101.</summary>
     public required string Name { get; set; }
 
     /// <summary>Code of its <see cref="EntryOrigin"/>.</summary>

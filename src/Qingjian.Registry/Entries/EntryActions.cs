@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Entries;
 /// <summary>登记、更改、删除档案条目.</summary>
 internal static class EntryActions
 {
-    /// <param name="Reason">Why it never was right.</param>
+    /// <param name="Reason">Why the entry was never correct.</param>
     /// <param name="Version">The version shown.</param>
     internal sealed record Removal([FormField("理由", MaxLength = 500)] string Reason, long Version);
 
@@ -16,7 +16,7 @@ internal static class EntryActions
         sources.MapPost("/{id}/entries", Register).Requires(Permission.EditSources).WithSummary("新增企业的档案条目");
         entries.MapPut("/{id}", Edit).Requires(Permission.EditSources).WithSummary("修改档案条目");
         entries.MapPost("/{id}/remove", Remove).Requires(Permission.EditSources).WithSummary("删除档案条目");
-        // An enterprise enters what it says itself; what others say of it stands beside.
+        // An enterprise enters its own statements; entries from other origins are kept beside them.
         sources.MapPost("/{id}/entries/own", Register).Requires(Permission.AnswerOrders).WithSummary("企业新增本企业的档案条目");
         entries.MapPut("/{id}/own", Edit).Requires(Permission.AnswerOrders).WithSummary("企业修改本企业的档案条目");
     }
@@ -87,7 +87,7 @@ internal static class EntryActions
         return null;
     }
 
-    /// <summary>A new entry from a checked form. Enterprises speak for themselves; an office says whose word it enters.</summary>
+    /// <summary>Creates an entry from a checked form. An enterprise's entry has the enterprise as its origin; an office chooses the origin.</summary>
     internal static Entry Make(string sourceId, string division, EntryKind kind, EntryForm form, IReadOnlyDictionary<string, string> answers, Caller caller)
     {
         var made = new Entry
@@ -112,7 +112,7 @@ internal static class EntryActions
         row.Files = form.Files ?? row.Files;
     }
 
-    /// <summary>Says what an edit changes; asked before the row takes the new answers.</summary>
+    /// <summary>Builds the audit record of an edit with its changes; call it before the row takes the new answers.</summary>
     internal static AuditRecord Changed(EntryKind kind, Entry entry, IReadOnlyDictionary<string, string> answers, string verb)
     {
         var told = Told(kind, entry, verb);

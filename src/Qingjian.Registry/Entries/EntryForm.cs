@@ -23,7 +23,7 @@ internal sealed record EntryForm(
     long Version = 0
 )
 {
-    /// <summary>The form with telephone numbers as they are stored where it has them as they are shown.</summary>
+    /// <summary>Returns the form with each masked telephone number replaced by the stored number.</summary>
     public EntryForm Over(Entry row, EntryKind kind)
     {
         var answers = new Dictionary<string, string?>(Answers);
@@ -33,7 +33,7 @@ internal sealed record EntryForm(
         return this with { Answers = answers };
     }
 
-    /// <summary>What is kept of the answers, by code of the field; faults are named by it. What cannot be read is left out.</summary>
+    /// <summary>The answers to store, by field code; faults are reported under the same code. Unreadable answers are left out.</summary>
     /// <param name="kind">Kind of the entry.</param>
     /// <param name="faults">Takes the faults.</param>
     /// <param name="barred">Service bodies that cannot be named (<see cref="IThirdParties.Now"/>); null where nobody chooses any.</param>

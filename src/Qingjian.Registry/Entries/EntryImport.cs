@@ -79,7 +79,7 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
                 cells.LastDay(Until, from),
                 Note: cells.Text(Note)
             );
-            // An exported list shows telephones in part; brought back, such a cell says nothing new.
+            // An exported list masks telephone numbers; when it is imported again, such a cell changes nothing.
             if (owner is not null && known.TryGetValue((owner.Id, kind.NameOf(Filled(form)), form.Origin!), out var stored))
                 form = form.Over(stored, kind);
             var answers = form.Read(kind, cells.Faults, barred);
@@ -118,7 +118,7 @@ internal sealed class EntryImport(string code, int place, RegistryDb db, ISource
         return Task.FromResult<AuditRecord?>(EntryActions.Told(kind, made, "导入"));
     }
 
-    // A blank cell takes nothing away.
+    // A blank cell does not erase a stored value.
     private async Task<AuditRecord?> Change(string id, EntryKind kind, EntryForm form, IReadOnlyDictionary<string, string> answers, CancellationToken ct)
     {
         var row = await db.Entries.SingleAsync(e => e.Id == id, ct);

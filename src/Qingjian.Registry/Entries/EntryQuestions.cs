@@ -3,7 +3,7 @@ using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Entries;
 
-/// <summary>Answers other rooms about entries.</summary>
+/// <summary>Answers other modules' queries about entries.</summary>
 internal sealed class EntryQuestions(RegistryDb db, EntryLaw law) : IEntries
 {
     public async Task<IReadOnlyList<HeldEntry>> Of(string kind, string? division, SomeSources which, DateOnly day, CancellationToken ct)
@@ -19,7 +19,7 @@ internal sealed class EntryQuestions(RegistryDb db, EntryLaw law) : IEntries
                 e.Division,
                 e.Name,
                 e.Origin,
-                // As text, because only those of the origin that counts are needed.
+                // Loaded as text, because only the answers of the origin that counts need parsing.
                 Answers = (string)(object)e.Answers,
                 e.From,
                 e.RenewBy,

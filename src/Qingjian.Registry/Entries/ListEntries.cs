@@ -87,7 +87,7 @@ internal static class ListEntries
         var rows = await Matching(query, filter, db).ToAllDressed(query, Orders, TabsOf(db, renewals), some => Dress(some, db, law, divisions, ct), ct);
         var kind = law.Now.Find(filter.Kind ?? "");
         var columns = Columns;
-        // Of one kind each answer has its column, so that the list can be edited and brought back.
+        // In an export of one kind each answer has its own column, so that the list can be edited and imported again.
         if (kind is not null)
         {
             columns = new() { ["enterpriseName"] = Columns["enterpriseName"], ["divisionName"] = Columns["divisionName"] };
@@ -104,7 +104,7 @@ internal static class ListEntries
         return await sheet.Answer(title, query, columns, rows, new AuditRecord("entry.export", "list", "entries", $"导出{title}{rows.Count}条"), ct);
     }
 
-    // What must be renewed soon stands under a tab of its own; what is too late, under another.
+    // Entries that must be renewed soon have their own tab, and so do those whose deadline has passed.
     private static Tabs<Entry> TabsOf(RegistryDb db, Renewals renewals) =>
         new()
         {

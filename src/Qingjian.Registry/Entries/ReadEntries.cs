@@ -9,11 +9,11 @@ internal static class ReadEntries
     /// <param name="Bodies">Ids of the registered service bodies that answers name, by field.</param>
     /// <param name="Origin">Chinese name of where it comes from.</param>
     /// <param name="OriginCode">Its code.</param>
-    /// <param name="Counts">Of several origins that speak of the same thing, this one counts.</param>
-    /// <param name="Differs">Fields in which it says otherwise than the one that counts.</param>
+    /// <param name="Counts">Of several origins that describe the same subject, this one counts.</param>
+    /// <param name="Differs">Fields in which this entry differs from the one that counts.</param>
     /// <param name="RenewBy">Last day for renewal; null where another origin counts.</param>
     /// <param name="Article">Article that lays the renewal down.</param>
-    /// <param name="Since">When the house learned it.</param>
+    /// <param name="Since">When the installation learned of the entry.</param>
     internal sealed record View(
         string Id,
         string Kind,
@@ -47,7 +47,7 @@ internal static class ReadEntries
     }
 
     /// <param name="id">Source.</param>
-    /// <param name="on">A past Beijing day: what held on it, as the house knew it when it ended.</param>
+    /// <param name="on">A past Beijing day: the entries valid on it, as the installation knew them at the end of that day.</param>
     internal static async Task<Outcome<List<View>>> Handle(
         string id,
         DateOnly? on,
@@ -102,7 +102,7 @@ internal static class ReadEntries
             );
     }
 
-    // Whoever looks at a whole number says why, and the trail keeps it.
+    // Whoever views an unmasked number gives a reason, and the audit log stores it.
     private static async Task<Outcome<Dictionary<string, string>>> Unmask(
         string id,
         Asking request,

@@ -5,18 +5,18 @@ using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Entries;
 
-/// <summary>What must be renewed, such as a permit. Where several origins speak of the same thing, only the one that counts can be due.</summary>
+/// <summary>What must be renewed, such as a permit. Where several origins describe the same subject, only the entry that counts can be due.</summary>
 internal sealed class Renewals(RegistryDb db, EntryLaw law)
 {
-    /// <summary>Days before the last one from which it is said.</summary>
+    /// <summary>How many days before the deadline the reminder begins.</summary>
     public const int Ahead = 90;
 
     private DateOnly Today => db.Today;
 
-    /// <summary>Its last day comes within 90 days.</summary>
+    /// <summary>Matches entries whose renewal deadline is within 90 days.</summary>
     public Expression<Func<Entry, bool>> Soon() => Between(Today, Today.AddDays(Ahead));
 
-    /// <summary>Its last day has passed.</summary>
+    /// <summary>Matches entries whose renewal deadline has passed.</summary>
     public Expression<Func<Entry, bool>> Late() => Between(DateOnly.MinValue, Today.AddDays(-1));
 
     private Expression<Func<Entry, bool>> Between(DateOnly first, DateOnly last)
@@ -38,7 +38,7 @@ internal sealed class Renewals(RegistryDb db, EntryLaw law)
     }
 }
 
-/// <summary>Tells the enterprise before the last day, and both sides once it has passed.</summary>
+/// <summary>Notifies the enterprise before the deadline, and both the enterprise and the bureau once it has passed.</summary>
 internal sealed class RenewalInbox(RegistryDb db, EntryLaw law, Renewals renewals, IPermitRenewals permits) : IInboxSource
 {
     private const string Kind = "续期";

@@ -5,7 +5,7 @@ internal static class Coverage
 {
     /// <summary>Per cent of the days, rounded down: only a grid that was never late has 100.</summary>
     /// <param name="rounds">When rounds began.</param>
-    /// <param name="everyDays">Most days between two.</param>
+    /// <param name="everyDays">The most days allowed between two rounds.</param>
     /// <param name="days">Days looked at, each up to the hour of <paramref name="now"/>.</param>
     /// <param name="now">End of the last day.</param>
     public static int Of(IReadOnlyCollection<DateTimeOffset> rounds, int everyDays, int days, DateTimeOffset now)

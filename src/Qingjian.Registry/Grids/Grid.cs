@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Grids;
 
-/// <summary>网格: an area that somebody walks through. The city's holds the counties', theirs the townships'. Who keeps a grid reports; inspecting and
-/// punishing is for officers.</summary>
+/// <summary>网格: an area that somebody patrols. The city's grid contains the counties' grids, which contain the townships'. A grid's keeper only reports;
+/// inspecting and punishing is for officers.</summary>
 internal sealed class Grid : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }

@@ -4,7 +4,7 @@ using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Grids;
 
-/// <summary>网格: keep them, and see which were not walked in time.</summary>
+/// <summary>网格: maintains the grids, and shows which were not patrolled in time.</summary>
 internal static class GridActions
 {
     /// <param name="Walks">Rounds in the last <see cref="Recent"/> days.</param>
@@ -55,7 +55,7 @@ internal static class GridActions
         grids.MapPut("/{id}", Change).Requires(Permission.EditSources).WithSummary("修改网格");
     }
 
-    /// <summary>Days that count as lately.</summary>
+    /// <summary>The number of days that count as recent.</summary>
     private const int Recent = 30;
 
     /// <summary>Most days between two rounds.</summary>
@@ -106,7 +106,7 @@ internal static class GridActions
             p => p.GridId,
             p => p.At
         );
-        // Two clicks at once may have begun two.
+        // Two clicks at once may have started two rounds.
         var underWay = (
             await db
                 .Patrols.Where(p => ids.Contains(p.GridId) && p.Minutes == 0 && p.By == db.Caller.Name)
@@ -169,7 +169,7 @@ internal static class GridActions
         return new Saved(grid.Id, grid.Version, []);
     }
 
-    // Whoever looks at a whole number says why, and the trail keeps it.
+    // Whoever views an unmasked number gives a reason, and the audit log stores it.
     private static async Task<Outcome<Contact>> Unmask(string id, ContactAsked asked, RegistryDb db, CancellationToken ct)
     {
         if (await db.Grids.AsNoTracking().SingleOrDefaultAsync(g => g.Id == id, ct) is not { } grid)
@@ -199,7 +199,7 @@ internal static class GridActions
             return Refusal.OfField("grid-division", "division", "请选择管辖范围内的区划。");
         if (form.EveryDays is < 1 or > LongestRound)
             return Refusal.OfField("grid-days", "everyDays", $"巡查间隔应为1至{LongestRound}天。");
-        // A parent lies above its parts, so no circle can come of it.
+        // A parent's division lies above that of its children, so no cycle can arise.
         if (
             form.ParentId is { } parent
             && (

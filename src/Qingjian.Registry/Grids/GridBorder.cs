@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Grids;
 /// <summary>The border of a grid, apart from the grid because it is long.</summary>
 internal sealed class GridBorder : IVersioned
 {
-    /// <summary>That of its grid.</summary>
+    /// <summary>The id of its grid.</summary>
     public required string Id { get; init; }
 
     /// <summary>Rings of longitude and latitude in degrees, CGCS2000.</summary>

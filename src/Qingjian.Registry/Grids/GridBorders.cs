@@ -20,7 +20,7 @@ internal static class GridBorders
     );
 
     /// <param name="Shape">GeoJSON: a polygon, several, or features of them.</param>
-    /// <param name="Datum">That of the shape.</param>
+    /// <param name="Datum">The datum of the shape.</param>
     /// <param name="Version">Of the border as the page showed it; 0 for the first.</param>
     internal sealed record Form(JsonElement Shape, Datum Datum = Datum.Cgcs2000, long Version = 0);
 

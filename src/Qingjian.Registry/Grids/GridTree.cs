@@ -46,7 +46,7 @@ internal static class GridTree
         Node NodeOf(Grid grid)
         {
             var prefix = DivisionScope.Prefix(grid.Division);
-            // Several grids of one division share it out, so its border is that of none of them.
+            // If a division has several grids, they divide it among them, so none of them takes the division's border.
             var rings = drawn.GetValueOrDefault(grid.Id) ?? (byDivision[prefix].Count() == 1 ? borders.RingsOf(grid.Division) : []);
             var above = Enumerable.Range(0, prefix.Length).Reverse().SelectMany(length => byDivision[prefix[..length]]).ToList();
             return new(

@@ -104,7 +104,7 @@ internal static class PatrolActions
         return new Round(p.GridId, grid, new(p.Id, p.By, p.At, p.Minutes, p.Seen, p.Problems, p.Files), p.By == db.Caller.Name);
     }
 
-    /// <summary>结束巡查: the time is that since it began.</summary>
+    /// <summary>结束巡查: the duration is the time since the round began.</summary>
     [Signals("grids")]
     private static async Task<Outcome<Saved>> End([ById<RegistryDb>] Patrol patrol, Ending ending, RegistryDb db, FileStore files, CancellationToken ct)
     {

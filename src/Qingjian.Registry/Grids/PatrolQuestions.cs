@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Grids;
 
-/// <summary>Answers other rooms about rounds.</summary>
+/// <summary>Answers other modules' queries about rounds.</summary>
 internal sealed class PatrolQuestions(RegistryDb db) : IPatrols
 {
     public Task<PatrolRound?> Find(string id, CancellationToken ct) =>

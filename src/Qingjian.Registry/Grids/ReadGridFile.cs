@@ -17,7 +17,7 @@ internal static class ReadGridFile
         new(GeoSheets.Border, "") { Also = [GeoSheets.Line, "坐标", "拐点坐标", "WKT"] },
     ];
 
-    /// <param name="Polygons">Each of its outer ring and its holes; empty where it cannot be read.</param>
+    /// <param name="Polygons">Each polygon as its outer ring and its holes; empty if the shape cannot be read.</param>
     /// <param name="Words">What was read and converted, or why it cannot be.</param>
     internal sealed record Found(string Name, IReadOnlyList<double[][][]> Polygons, string Words);
 

@@ -3,7 +3,7 @@ using Qingjian.Registry.Places;
 
 namespace Qingjian.Registry.Home;
 
-/// <summary>Finds a division by its name and makes it that of the installation. A later choice corrects it and changes no other row.</summary>
+/// <summary>Finds a division by its name and makes it the installation's division. A later choice corrects it and changes no other row.</summary>
 internal static class ChooseHome
 {
     private const int MaxOffers = 30;

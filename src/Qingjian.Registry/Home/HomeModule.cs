@@ -8,7 +8,7 @@ namespace Qingjian.Registry.Home;
 /// <summary>The division of the installation, its development zones and its borders.</summary>
 internal static class HomeModule
 {
-    /// <summary>What open pages are told when any of them changes.</summary>
+    /// <summary>The live topic raised when the division, a zone or a border changes.</summary>
     public const string Topic = "place";
 
     public static void AddHome(this IServiceCollection services)

@@ -8,11 +8,11 @@ namespace Qingjian.Registry.Home;
 /// <summary>Stores the borders that a preview showed, in place of those that their divisions had, and removes borders. Sources keep their divisions.</summary>
 internal static class KeepBorders
 {
-    /// <param name="Polygons">CGCS2000, each polygon of its outer ring and its holes.</param>
+    /// <param name="Polygons">CGCS2000; each polygon as its outer ring and its holes.</param>
     internal sealed record Piece(string Division, IReadOnlyList<double[][][]> Polygons);
 
     /// <param name="Origin">Name of the file, or 天地图.</param>
-    /// <param name="Pieces">Several of one division are joined.</param>
+    /// <param name="Pieces">Several pieces of one division are joined.</param>
     internal sealed record Request([FormField("来源", MaxLength = 200)] string Origin, IReadOnlyList<Piece> Pieces);
 
     internal sealed record Removal(IReadOnlyList<string> Divisions);

@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Home;
 internal static class KeepZones
 {
     /// <param name="Parent">The city or county that it belongs to; the installation's own where none is named.</param>
-    /// <param name="Code">Where the province has given it one; else a free one is taken from the end of the parent's range.</param>
+    /// <param name="Code">The code that the province has given the zone; without one, a free code is taken from the end of the parent's range.</param>
     internal sealed record Request([FormField("名称", MaxLength = 30)] string Name, string? Parent = null, string? Code = null);
 
     internal sealed record Renaming([FormField("名称", MaxLength = 30)] string Name, long Version);

@@ -4,8 +4,9 @@ using Qingjian.Registry.Places;
 
 namespace Qingjian.Registry.Home;
 
-/// <summary>What every map stands on, as GeoJSON, and never an error: the borders of a division, and for each county without one a point with its name
-/// in the middle of its sources. Where a division has neither, the one above it stands in. <c>bordered</c> says that the borders show all of it.</summary>
+/// <summary>The base layer of every map, as GeoJSON; it never fails. It holds the borders of a division and, for each county without a border, a named point in
+/// the middle of its sources. If a division has neither, the division above it is used. <c>bordered</c> says that the borders cover the whole
+/// division.</summary>
 internal sealed class MapGround(IServiceScopeFactory scopes, Divisions divisions, Borders borders, TimeProvider clock)
 {
     private readonly MinuteCache<Dictionary<string, double[]>> middles = new(clock);
@@ -42,7 +43,7 @@ internal sealed class MapGround(IServiceScopeFactory scopes, Divisions divisions
     private static string Collection(List<string> features, bool bordered) =>
         $$"""{"type":"FeatureCollection","bordered":{{(bordered ? "true" : "false")}},"features":[{{string.Join(',', features)}}]}""";
 
-    // The public reads these, so they are rounded to some five kilometres: a county may have a single source.
+    // The public can read these centres, so they are rounded to about five kilometres: a county may have a single source.
     private async Task<Dictionary<string, double[]>> Middles(CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();

@@ -28,7 +28,7 @@ internal sealed partial class MatchShapes
     {
         var found = shapes.Select(Smallest).ToList();
         var codes = found.OfType<Division>().Select(one => one.Code).Distinct().ToList();
-        // Among counties, a shape of which only the column of its city is known is a place of another name and not that city.
+        // In a file of counties, a shape that matches only by its city column is an unknown place, and not that city.
         return
         [
             .. found.Select(
@@ -54,7 +54,7 @@ internal sealed partial class MatchShapes
     {
         var values = shape.Properties.Values.Where(value => value.Length <= 40).Select(UserInput.NameKey).ToList();
         var coded = values.Select(value => byCode.GetValueOrDefault(CodeIn(value))).OfType<Division>().ToList();
-        // A county elsewhere may bear the name of one of ours.
+        // A county elsewhere may have the same name as one of ours.
         if (coded.Count == 0 && shape.Properties.Any(one => CodeColumn().IsMatch(one.Key) && CodeIn(one.Value) is { Length: >= 6 } code && IsForeign(code)))
             return null;
         var sure = coded.Concat(values.Select(value => byName[value].ToList()).Where(same => same.Count == 1).Select(same => same[0])).ToList();

@@ -4,8 +4,8 @@ using Qingjian.Registry.Places;
 
 namespace Qingjian.Registry.Home;
 
-/// <summary>Lays the stored zones and borders over the shipped ones in this process: at its start, when another process tells of a change, and now and
-/// then.</summary>
+/// <summary>Applies the stored zones and borders over the shipped ones in this process: at its start, when another process reports a change, and
+/// periodically.</summary>
 internal sealed class OwnPlaces(
     IServiceScopeFactory scopes,
     MainDatabase database,
@@ -21,7 +21,7 @@ internal sealed class OwnPlaces(
     private readonly SemaphoreSlim mutex = new(1, 1);
     private HashSet<string> laid = [];
 
-    /// <summary>After a commit that changed a zone or a border. It does not end with the request, whose sender may have left.</summary>
+    /// <summary>Call after a commit that changed a zone or a border. The refresh is not cancelled with the request, whose sender may have left.</summary>
     public Task Changed()
     {
         news.Notify(HomeModule.Topic);

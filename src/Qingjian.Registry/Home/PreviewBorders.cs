@@ -5,17 +5,17 @@ using Qingjian.Registry.Places;
 
 namespace Qingjian.Registry.Home;
 
-/// <summary>Shows what a file or 天地图 holds, as it would be stored, with the division proposed for each shape. It keeps nothing.</summary>
+/// <summary>Shows what a file or 天地图 holds, as it would be stored, with the division proposed for each shape. Nothing is stored.</summary>
 internal static class PreviewBorders
 {
     public const int MaxShapes = 400;
 
-    // What a telephone is sent for one map.
+    // The most corners sent to a telephone for one map.
     private const int CornersOfAll = 60_000;
 
     /// <param name="Name">What the file calls it.</param>
     /// <param name="Division">Null where none fits.</param>
-    /// <param name="Polygons">CGCS2000, each polygon of its outer ring and its holes.</param>
+    /// <param name="Polygons">CGCS2000; each polygon as its outer ring and its holes.</param>
     internal sealed record Found(string Name, string? Division, IReadOnlyList<double[][][]> Polygons);
 
     /// <param name="System">The coordinate system that the file declares; empty for none.</param>
@@ -108,7 +108,7 @@ internal static class PreviewBorders
         return new Preview(found, layer.System, !layer.DatumIsKnown && datum == Datum.Unknown, notes);
     }
 
-    // A wrong zone or a wrong file moves a border by far more than the eye notices on an empty map.
+    // Warns if most sampled sources lie outside the borders. A wrong zone or a wrong file can move a border far without anybody noticing on an empty map.
     private static async Task<string?> Strayed(List<Found> found, RegistryDb db, CancellationToken ct)
     {
         var matched = found.FindAll(one => one.Division is { Length: 6 });

@@ -10,7 +10,7 @@ internal static class ShowHome
     /// <param name="Division">Null until it is chosen or a bureau is registered.</param>
     /// <param name="Bureau">Null until it is registered.</param>
     /// <param name="Above">The divisions above it, from the province down.</param>
-    /// <param name="NoLoggers">The manual leaves out its pages about them.</param>
+    /// <param name="NoLoggers">The bureau has no loggers, so the manual leaves out its pages about them.</param>
     internal sealed record Known(string? Division, string? Name, string? Bureau, IReadOnlyList<ChooseHome.Offer> Above, bool NoLoggers);
 
     /// <param name="Name">From the province down.</param>
@@ -26,7 +26,7 @@ internal static class ShowHome
     }
 
     /// <param name="Bordered">Its border is known: loaded, shipped, or made up of those of its parts.</param>
-    /// <param name="Origin">Of a border that the bureau loaded.</param>
+    /// <param name="Origin">Where the border came from, if the bureau loaded it.</param>
     /// <param name="ZoneVersion">Null unless it is a development zone that the bureau added.</param>
     /// <param name="Own">It lies in the caller's jurisdiction.</param>
     internal sealed record Part(string Code, string Name, bool Bordered, string? Origin, DateTimeOffset? LoadedAt, long? ZoneVersion, bool Own);

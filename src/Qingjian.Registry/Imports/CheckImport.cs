@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>What checking a batch came to.</summary>
+/// <summary>The result of checking a batch.</summary>
 /// <param name="Columns">Columns of the template.</param>
 /// <param name="Rows">Rows to show, at most <see cref="CheckImport.MaxShown"/>: all in their order, or faulty ones first where there are more.</param>
 /// <param name="Good">Rows that can be taken.</param>
@@ -15,7 +15,7 @@ internal sealed record CheckedImport(IReadOnlyList<TemplateColumn> Columns, IRea
     public ImportVerdicts? Verdicts { get; init; }
 }
 
-/// <summary>检查: holds every row of an uploaded list against what is stored and against the rows before it.</summary>
+/// <summary>检查: compares every row of an uploaded list with the stored data and with the rows before it.</summary>
 internal sealed class CheckImport(RegistryDb db)
 {
     public const int MaxShown = 5_000;
@@ -39,7 +39,7 @@ internal sealed class CheckImport(RegistryDb db)
     /// <inheritdoc cref="ImportFile.Open"/>
     public Task<IReadOnlyList<TemplateColumn>> Columns(ImportBatch batch, IImportKind kind, CancellationToken ct) => ImportFile.Open(batch, kind, db, ct);
 
-    /// <summary>All rows as they check, one after the other.</summary>
+    /// <summary>Checks all rows and yields them one after the other.</summary>
     public async IAsyncEnumerable<CheckedRow> Rows(
         ImportBatch batch,
         IImportKind kind,
@@ -56,7 +56,7 @@ internal sealed class CheckImport(RegistryDb db)
         var check = (await kind.Begin(columns, batch.Changes, ct)).WithClashes().WithUnread();
         await foreach (var part in parts)
         foreach (var row in part)
-            // What would take the row holds all that was read of it; whoever only looks does not keep that.
+            // The function that imports a row holds everything that was read from it, so a mere check drops that function.
             yield return await check(row) with
             {
                 Take = null,

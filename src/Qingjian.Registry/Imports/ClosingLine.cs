@@ -1,13 +1,14 @@
 namespace Qingjian.Registry.Imports;
 
-/// <summary>Lines of signatures and of sums, which stand among or below the rows of a list and are none of them, whichever columns they fill.</summary>
+/// <summary>Detects lines of signatures and totals, which appear among or below the rows of a list but are not data rows, whichever columns they
+/// fill.</summary>
 internal static partial class ClosingLine
 {
     private const string Roles =
         "(填表|填报|制表|编制|审核|复核|校核|校对|审批|审定|批准|签发|经办|负责|联系|统计|监测|检测|分析|采样|记录|报告|报出|报送|上报|打印|盘点)(人员?|单位|部门|日期|时间|电话|方式)?"
         + "|(单位|部门|科室|主要|分管|主管|技术|质量)(负责人|领导)|领导|法定代表人|授权签字人|电话|日期|单位|签字|签名|盖章|公章";
 
-    /// <summary>The word by which the line is named to the sender; null for any other row.</summary>
+    /// <summary>The word by which the line is reported to the sender; null for any other row.</summary>
     public static string? Of(IReadOnlyList<string> cells)
     {
         var filled = cells.Select(UserInput.Filled).Where(cell => cell.Length > 0).Select(UserInput.NameKey).ToList();
@@ -18,7 +19,7 @@ internal static partial class ClosingLine
         if (filled is [var only] && End().IsMatch(only))
             return only;
         var labels = filled.ConvertAll(cell => Label().Match(cell));
-        // Each cell is a label, the name behind one, or the day of signing.
+        // Each cell is a label, the name after a label, or the day of signing.
         var signed = filled
             .Index()
             .All(cell => labels[cell.Index].Success || Signing().IsMatch(cell.Item) || (cell.Index > 0 && labels[cell.Index - 1].Success));

@@ -9,7 +9,8 @@ internal static partial class CornerTables
 {
     private const int MaxAbove = 10;
 
-    /// <summary>The sheets with one row for each shape. Those of other kinds of list, and those that have a column of shapes, stay as they are.</summary>
+    /// <summary>Returns the sheets with one row for each shape. Sheets of other kinds of list, and sheets that already have a column of shapes, are
+    /// unchanged.</summary>
     public static List<SheetTable> Folded(List<SheetTable> tables, IReadOnlyList<TemplateColumn> columns) =>
         ShapeColumn(columns) is >= 0 and var at ? tables.ConvertAll(table => Fold(table, columns, columns[at]) ?? table) : tables;
 
@@ -20,7 +21,7 @@ internal static partial class CornerTables
         var seen = new HashSet<string>();
         return shape < 0 ? rows : [.. rows.Index().GroupBy(row => Key(row.Item) ?? (object)row.Index, row => row.Item).Select(parts => Whole([.. parts]))];
 
-        // A row that repeats another stays, and is handed back as a double.
+        // A row that repeats another is not joined, and is handed back as a duplicate.
         string? Key(ImportRow row) =>
             row.Cells[0].Length > 0 && row.Cells[shape].Length > 0 && seen.Add(string.Join('\n', row.Cells))
                 ? string.Join('\n', row.Cells.Where((_, at) => at != shape))
@@ -94,7 +95,7 @@ internal static partial class CornerTables
                     shapes.Add((row.Number, [.. named.Select((_, at) => at == 0 ? words : "")], []));
                     continue;
                 }
-                // A merged cell is filled in its first row alone, and ends where one to its left does.
+                // A merged cell is filled only in its first row, and ends where a merged cell to its left ends.
                 var changed = false;
                 foreach (var (at, column) in named.Index())
                     if ((changed || row.Cell(column).Length > 0) && row.Cell(column) != above[at])
@@ -139,7 +140,7 @@ internal static partial class CornerTables
             return $"{said} {string.Join("; ", corners.GroupBy(corner => corner.Series).SelectMany(series => Rings([.. series])))}".Trim();
         }
 
-        // Numbers that are all different give the order, also in a table that was sorted as text. Where they begin again, a new ring does.
+        // If all corner numbers differ, they give the order, even in a table that was sorted as text. Where the numbering restarts, a new ring begins.
         private static IEnumerable<string> Rings(List<Corner> corners)
         {
             if (corners.TrueForAll(corner => corner.Number is not null) && corners.DistinctBy(corner => corner.Number).Count() == corners.Count)

@@ -9,7 +9,7 @@ internal static class CorrectImport
 
     /// <param name="BatchId">Null begins a batch.</param>
     /// <param name="Version">Of the batch as it was shown.</param>
-    /// <param name="Rows">All rows as they are to be; none gives the list up.</param>
+    /// <param name="Rows">All rows as they are to be; an empty list abandons the batch.</param>
     internal sealed record Request(string? BatchId, long Version, IReadOnlyList<Row> Rows);
 
     /// <param name="Cells">Texts in the columns of the template.</param>
@@ -61,7 +61,7 @@ internal static class CorrectImport
             return parts.Count == 0
                 ? Refusal.Of("import-taken", "这份表格已经收下或者放弃了，请刷新页面。")
                 : Refusal.Of("import-too-many", $"超过{ImportPart.Max}行的表格请在文件里改好，再上传。");
-        // A row that was handed back as a double stays so until it is changed. What was settled for it holds while the word stands there.
+        // A row that was handed back as a duplicate stays one until it is changed. The meanings chosen for a row's words apply as long as those words remain.
         var kept = rows.ConvertAll(row =>
             only.Rows.FirstOrDefault(was => (was.Number, was.Sheet) == (row.Number, row.Sheet) && was.Cells.SequenceEqual(row.Cells))
             ?? row with

@@ -152,7 +152,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             var placed = ListedSources.WithCounty(typed, scope, divisions, placing);
             var same = known.Meant(placed);
             var registered = changes ? same : null;
-            // A list that knows no county takes none away.
+            // A list without a county does not erase the registered county.
             if (TownshipOf(cells, typed.Division.Length > 0 ? placed.Division : registered?.Division ?? placed.Division, kept) is { } township)
                 (typed, placed) = (typed with { Division = township }, placed with { Division = township });
             else if (registered is not null && KeepsCounty(registered, typed, scope))
@@ -267,7 +267,8 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             Industry = row.Industry.StartsWith(form.Industry, StringComparison.Ordinal) ? row.Industry : form.Industry,
         };
 
-    // The notes of the form say why. An empty cell leaves a registered file as it is, so nothing is stored for it.
+    // Reports the values that will be stored; the form's notes give the reasons. An empty cell leaves a registered file unchanged, so nothing is reported for
+    // it.
     private void Show(Cells cells, EnterpriseForm form, EnterpriseForm typed, bool isNew)
     {
         (string Title, string? Value)[] texts =
@@ -301,7 +302,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
             )
         );
 
-    // Stations bear the name and the area of their source.
+    // Refreshes the stations, because they carry the name and the area of their source.
     public Task Taken(CancellationToken ct) => stations.Refresh(ct);
 
     private Task<AuditRecord?> Register(EnterpriseForm form)
@@ -318,7 +319,7 @@ internal sealed class EnterpriseImport(RegistryDb db, EnterpriseCheck checks, Mo
         return new AuditRecord("source.edit", "source", id, $"按导入的清单更改企业{row.Name}").Publish(new SourceChanged(id, null, null));
     }
 
-    // What the list leaves empty stays as it is registered: a blank cell takes nothing away.
+    // What the list leaves empty keeps its registered value: a blank cell erases nothing.
     private static EnterpriseForm Over(EnterpriseForm typed, Enterprise row, Cells cells)
     {
         var placed = typed is { Longitude: not null, Latitude: not null };

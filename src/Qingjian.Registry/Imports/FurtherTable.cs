@@ -3,13 +3,13 @@ namespace Qingjian.Registry.Imports;
 /// <summary>A further table on a sheet, such as that of the next day or the next outlet.</summary>
 /// <param name="Lines">Its title, facts and headings.</param>
 /// <param name="Rows">Its values.</param>
-/// <param name="OtherHeadings">They are not those of the sheet, so its rows cannot be read with them.</param>
+/// <param name="OtherHeadings">Its headings differ from the sheet's, so its rows cannot be read with the sheet's headings.</param>
 internal sealed partial record FurtherTable(IReadOnlyList<SheetRow> Lines, IReadOnlyList<SheetRow> Rows, bool OtherHeadings)
 {
     /// <summary>What its own lines say of all its rows.</summary>
     public IReadOnlyDictionary<string, string> Facts { get; init; } = new Dictionary<string, string>();
 
-    /// <summary>A line of its own that says something else than a firm, an outlet's number or a day. It may be the name of an outlet.</summary>
+    /// <summary>A line of this table that names something other than a firm, an outlet's number or a day. It may be the name of an outlet.</summary>
     public string? Caption { get; init; }
 
     /// <summary>The tables below the first. One begins where lines between values name a firm, an outlet or a day, have a caption, or bring other

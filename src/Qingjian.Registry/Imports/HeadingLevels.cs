@@ -2,13 +2,13 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>Headings that stand in several rows, where a merged cell speaks for all columns below it.</summary>
+/// <summary>Headings that span several rows, where a merged cell applies to all columns below it.</summary>
 internal static partial class HeadingLevels
 {
     /// <summary>Most rows of headings.</summary>
     public const int Max = 4;
 
-    /// <summary>The rows of headings that end with a row of a table: that one, and those above it that belong to it.</summary>
+    /// <summary>The heading rows that end with the given row of a table: that row, and the rows above it that belong to it.</summary>
     public static List<SheetRow> EndingAt(IReadOnlyList<SheetRow> table, int last)
     {
         var first = last;
@@ -38,7 +38,7 @@ internal static partial class HeadingLevels
         return [.. Enumerable.Range(0, width).Select(at => Joined(grid.Select(row => row[at]).Where(cell => cell.Length > 0).Distinct()))];
     }
 
-    /// <summary>A figure, a day or a time; no heading reads so.</summary>
+    /// <summary>Whether a cell is a figure, a day or a time, which no heading is.</summary>
     public static bool IsValue(string cell) => Figures().IsMatch(UserInput.Narrow(cell));
 
     private static List<string> Joined(IEnumerable<string> headings)

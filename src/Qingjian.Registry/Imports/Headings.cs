@@ -12,7 +12,7 @@ internal sealed record Heading(int At, string Title, string? Column, string? How
     /// <summary>The heading is one of the words that its column takes, and a sign below it chooses that word: 水环境 √ for 名录类别.</summary>
     public bool IsTicked => How == "ticked";
 
-    /// <summary>It is not read, and neither a person nor the kind has said that it is not needed.</summary>
+    /// <summary>The column is not read, and neither a person nor the import kind has declared it unneeded.</summary>
     public bool IsOpen => Column is null && How is null;
 
     /// <summary>The unit that a person chose for its bare figures.</summary>
@@ -28,7 +28,7 @@ internal sealed record Heading(int At, string Title, string? Column, string? How
 /// <summary>A person's choice: which column of the file is which column of the template.</summary>
 /// <param name="At">Column of the file, from 0.</param>
 /// <param name="Column">Column of the template; null to leave it unread.</param>
-/// <param name="Unit">Of its figures, where the file names none.</param>
+/// <param name="Unit">The unit of the column's figures, if the file names none.</param>
 /// <param name="Skip">The person has said that the rows mean the same without it.</param>
 internal sealed record HeadingChoice(int At, string? Column, string? Unit = null, bool Skip = false);
 
@@ -37,7 +37,7 @@ internal static class Headings
 {
     private const int Within = 10;
 
-    /// <summary>Heading of the column that tells what is wrong, in the rows handed back.</summary>
+    /// <summary>Heading of the column that explains the faults in the rows handed back.</summary>
     public const string Faults = "错误原因";
 
     /// <summary>The row of headings: the named one, else the one with most known headings, else the first that looks like headings. Where one heading stands
@@ -59,7 +59,7 @@ internal static class Headings
         for (var at = 0; at < first.Count; at++)
         {
             var (row, below) = (first[at], at + 1 < first.Count ? first[at + 1] : null);
-            // A title joined with the upper of two rows of headings would pass for all of them.
+            // A title joined with the upper of two heading rows would be mistaken for the complete headings.
             if (below is null || (at + 2 < first.Count && !IsSplit(row, below) && IsSplit(below, first[at + 2])))
                 candidates.Add((row, Known(row, columns, remembered)));
             else if (IsSplit(row, below))
@@ -73,7 +73,7 @@ internal static class Headings
                     (Join(row, below, _ => true), Known(Join(row, below, _ => true), columns, remembered)),
                 ]);
         }
-        // With three or four rows of headings the lowest must not be left to pass for a row of the list.
+        // With three or four heading rows, the lowest must not be mistaken for a data row.
         for (var last = 2; last < Math.Min(Within, table.Count); last++)
             if (HeadingLevels.EndingAt(table, last) is { Count: > 2 } rows && IsSplit(rows[^2], rows[^1]))
             {
@@ -206,7 +206,7 @@ internal static class Headings
             else
                 found.Add(new(at, cell, null, null));
         }
-        // What was chosen for a form with two such columns misleads in one that has the needed one alone.
+        // A choice remembered from a form with two such columns would mislead in a form that has only the required one.
         var missing = columns.Where(column => column.Required && found.TrueForAll(heading => heading.Column != column.Title)).ToList();
         return
         [
@@ -221,7 +221,7 @@ internal static class Headings
     {
         var free = columns.Where(c => headings.All(h => h.Column != c.Title)).ToList();
         var named = Guess(headings, Resembling.Named, "similar");
-        // Measured, converted and amount below one factor: which of them counts is for a person to say.
+        // Measured value, converted value and amount below one factor: a person must say which of them counts.
         var doubtful = named
             .Where(heading => heading.Column is null)
             .Select(heading => Resembling.Among(heading.Title, free))
@@ -279,7 +279,7 @@ internal static class Headings
         return Twice(found, head) is { } why ? why : found;
     }
 
-    /// <summary>Why two headings cannot stand for one column; null when none do.</summary>
+    /// <summary>Refuses two headings that stand for the same column; null when there are none.</summary>
     public static Refusal? Twice(IReadOnlyList<Heading> headings, SheetRow head) =>
         headings.Where(h => h.Column is not null && !h.IsTicked).GroupBy(h => h.Column).FirstOrDefault(group => group.Count() > 1) is { } twice
             ? Refusal.Of(
@@ -290,7 +290,7 @@ internal static class Headings
 
     private static bool Ticks(TemplateColumn column, string heading) => column.Offers.Contains(heading) || column.Ticked.Contains(heading);
 
-    // The receipt of a platform has a column of faults too, and that is what it is read for.
+    // A platform's receipt has a column of faults too, and there that column must be read.
     internal static bool IsUnread(string heading, IReadOnlyList<TemplateColumn> columns) =>
         heading.Length == 0 || (heading == Faults && !columns.Any(column => column.Also.Contains(Faults)));
 

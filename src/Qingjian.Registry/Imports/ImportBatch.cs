@@ -13,11 +13,11 @@ internal sealed class ImportBatch : IDivisionScoped, IVersioned
     public required string Kind { get; init; }
     public required string FileName { get; init; }
 
-    /// <summary>Rows about what is stored already change it.</summary>
+    /// <summary>Whether rows about existing entities change them.</summary>
     public bool Changes { get; init; }
     public DateTimeOffset At { get; init; }
 
-    /// <summary>While it is being taken: until when no news means that the work goes on. Null when nothing runs.</summary>
+    /// <summary>While the batch is being imported: the time until which the work counts as running without further news. Null when nothing runs.</summary>
     public DateTimeOffset? WorkingUntil { get; set; }
 
     /// <summary>The <see cref="TakeImports.Program"/> that claimed it last.</summary>
@@ -29,7 +29,7 @@ internal sealed class ImportBatch : IDivisionScoped, IVersioned
     public int Taken { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Marks the batch as being worked on; false while somebody else does.</summary>
+    /// <summary>Marks the batch as being worked on; false while somebody else is working on it.</summary>
     public static async Task<bool> Claim(string id, RegistryDb db, CancellationToken ct)
     {
         var (now, until, program) = (db.Now, db.Now + TakeImport.Patience, db.GetService<TakeImports>().Program);
@@ -50,7 +50,7 @@ internal sealed class ImportBatch : IDivisionScoped, IVersioned
     }
 }
 
-/// <summary>Some rows of a batch that are still to be taken, in the columns of the template. A long list never lies in memory whole.</summary>
+/// <summary>Some rows of a batch that are still to be imported, in the columns of the template. A long list is never held in memory whole.</summary>
 internal sealed class ImportPart
 {
     /// <summary>Rows of a part; those of one part are taken in together.</summary>

@@ -4,7 +4,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>列对应: shows which column of an uploaded file stands for which of the template, before anything is kept.</summary>
+/// <summary>列对应: shows which column of an uploaded file stands for which column of the template, before anything is stored.</summary>
 internal static class ImportColumns
 {
     private const int Samples = 3,
@@ -43,7 +43,7 @@ internal static class ImportColumns
     internal sealed record FirstRow(int Number, string Text);
 
     /// <param name="At">Column of the file, from 0.</param>
-    /// <param name="Letters">The same as an office program names it.</param>
+    /// <param name="Letters">The column's letters, as an office program shows them.</param>
     /// <param name="Title">Heading.</param>
     /// <param name="Samples">First values below it.</param>
     /// <param name="Column">Column of the template, or null.</param>
@@ -59,8 +59,8 @@ internal static class ImportColumns
     /// <param name="Required">Must be filled in.</param>
     /// <param name="Hint">What belongs there.</param>
     /// <param name="Choices">Allowed values; empty for free text.</param>
-    /// <param name="Offers">Values to choose from where others are as good.</param>
-    /// <param name="Units">To choose from for a heading without one.</param>
+    /// <param name="Offers">Suggested values; others are accepted too.</param>
+    /// <param name="Units">Units to choose from for a heading that names none.</param>
     internal sealed record ColumnView(
         string Title,
         bool Required,
@@ -135,7 +135,7 @@ internal static class ImportColumns
     /// <summary>The file of a request, and any further ones that were sent under the same name.</summary>
     public static IReadOnlyList<IFormFile> Sent(IFormFile file, HttpRequest request) => request.Form.Files.GetFiles(file.Name);
 
-    /// <summary>The sheets of uploaded files, and of those in a zip. Where there are several files, each sheet bears the name of its file.</summary>
+    /// <summary>Reads the sheets of the uploaded files, including files in a zip. If there are several files, each sheet is named after its file.</summary>
     public static async Task<Outcome<List<SheetTable>>> Tables(IReadOnlyList<IFormFile> files, IReadOnlyList<TemplateColumn> columns, CancellationToken ct)
     {
         var (read, rows) = (new List<(string Name, List<SheetTable> Tables)>(), 0);

@@ -19,7 +19,7 @@ internal static class ImportEndpoints
     /// <param name="Bad">Rows with faults.</param>
     /// <param name="Taken">Rows taken so far.</param>
     /// <param name="TakenAt">When; null before.</param>
-    /// <param name="Strange">Headings of the file that no column answers to.</param>
+    /// <param name="Strange">Headings of the file that match no column.</param>
     /// <param name="Left">What else of the file was not read: sheets, sums below the table.</param>
     /// <param name="Working">The rows are being taken in right now; <paramref name="Taken"/> grows meanwhile.</param>
     /// <param name="Total">Rows not yet taken; <paramref name="Rows"/> shows at most 5,000 of them, faulty ones first.</param>
@@ -42,7 +42,7 @@ internal static class ImportEndpoints
         bool CanBeUndone
     )
     {
-        /// <summary>The rows make one thing together, and are taken only when all of them are good.</summary>
+        /// <summary>The rows together make one entity, and are imported only when all of them are valid.</summary>
         public bool Whole { get; init; }
 
         /// <summary>Console address of what they made, in the answer to taking them.</summary>
@@ -51,7 +51,7 @@ internal static class ImportEndpoints
         /// <summary>First passwords of the accounts that were opened, in the answer to taking the rows and never again.</summary>
         public IReadOnlyList<PasswordSlip> Slips { get; init; } = [];
 
-        /// <summary>Of the batch; a correction of its rows names it.</summary>
+        /// <summary>The version of the batch; a correction of its rows must send it.</summary>
         public long Version { get; init; }
 
         /// <summary>Counted over all rows not yet taken, also those that are not shown.</summary>
@@ -157,7 +157,7 @@ internal static class ImportEndpoints
         string? UndoneBy
     )
     {
-        /// <summary>Of imported measurements; null for any other table.</summary>
+        /// <summary>The judging progress of imported measurements; null for any other table.</summary>
         public ImportJudging? Judging { get; init; }
 
         /// <summary>It still runs or broke off; <see cref="TakenAt"/> is then the time of its upload.</summary>
@@ -181,7 +181,7 @@ internal static class ImportEndpoints
 
     public static void Map(IEndpointRouteBuilder app)
     {
-        // Each kind names the duty it takes: who may import ledgers is not who registers enterprises.
+        // Each kind names the permission it requires: those who may import ledgers are not those who register enterprises.
         var imports = app.MapGroup("/api/imports").WithTags("imports");
         imports.MapGet("/", Kinds).Requires(Permission.SignedIn).WithSummary("可以导入的种类");
         imports.MapGet("/{kind}/template", ImportTemplates.Empty).Requires(Permission.SignedIn).WithSummary("下载导入模板");
@@ -233,8 +233,8 @@ internal static class ImportEndpoints
         return batch.WorkingUntil > db.Now ? await AtWork(batch, kind, db, ct) : View.Of(batch, kind, await check.Run(batch, kind, ct), [], []);
     }
 
-    /// <summary>Takes the good rows. A long list, or one that waits for another, is taken in the background: the answer says that it is at
-    /// work, and showing the batch tells how far.</summary>
+    /// <summary>Imports the good rows. A long list, or one that must wait for another import, is imported in the background: the response says that it is
+    /// working, and showing the batch gives the progress.</summary>
     private static async Task<Outcome<View>> Take(
         string id,
         bool? judge,
@@ -283,7 +283,7 @@ internal static class ImportEndpoints
     private static Task<int> Waiting(string id, RegistryDb db, CancellationToken ct) =>
         db.ImportParts.Where(part => part.ImportId == id).SumAsync(part => part.Count, ct);
 
-    // Rows that are in already left their part; both together are the whole list, as the page began with it.
+    // Imported rows have left their part, so the total is the imported rows plus the waiting rows: the whole list that the page started with.
     private static async Task<View> AtWork(ImportBatch batch, IImportKind kind, RegistryDb db, CancellationToken ct) =>
         View.Of(batch, kind, new(await kind.Columns(ct), [], 0, 0), [], []) with
         {

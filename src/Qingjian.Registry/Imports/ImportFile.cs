@@ -2,7 +2,8 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>A kept file of a batch. A batch has either one, whose rows wait in its parts, or many that are read from the store each time.</summary>
+/// <summary>A stored file of a batch. A batch has either one file, whose rows wait in its parts, or many files that are read from the store each
+/// time.</summary>
 internal sealed class ImportFile
 {
     public required string ImportId { get; init; }
@@ -10,10 +11,10 @@ internal sealed class ImportFile
     /// <summary>0 for the only file of a batch; of many, from 1 in the order in which they came.</summary>
     public int Number { get; init; }
 
-    /// <summary>In the store of files; null for one that could not be unpacked.</summary>
+    /// <summary>Its id in the file store; null for a file that could not be unpacked.</summary>
     public string? FileId { get; init; }
 
-    /// <summary>With its folders.</summary>
+    /// <summary>The file name with its folders.</summary>
     public required string Name { get; init; }
 
     /// <summary>The columns in which the rows of an only file wait. Those of the template change when an outlet gets a further factor.</summary>
@@ -38,7 +39,7 @@ internal sealed class ImportFile
 
     public static IQueryable<ImportFile> Many(RegistryDb db, string id) => db.Set<ImportFile>().Where(file => file.ImportId == id && file.Number > 0);
 
-    /// <summary>The columns in which the rows of a batch stand. The kind learns which batch and file they are of.</summary>
+    /// <summary>Returns the columns of a batch's rows, and tells the import kind which batch and file they belong to.</summary>
     public static async Task<IReadOnlyList<TemplateColumn>> Open(ImportBatch batch, IImportKind kind, RegistryDb db, CancellationToken ct)
     {
         var columns = await kind.Columns(ct);
@@ -60,7 +61,7 @@ internal enum FileStep
     Take,
 }
 
-/// <summary>What the last look at a file came to.</summary>
+/// <summary>The result of the last check of a file.</summary>
 internal sealed record FileCheck
 {
     /// <summary>Rows that can be taken.</summary>

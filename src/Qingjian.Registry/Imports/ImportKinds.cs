@@ -5,7 +5,7 @@ using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>Every kind of table that the house takes in: those of the rooms, and one for each kind of entry in the file of a source.</summary>
+/// <summary>Every kind of table that the program imports: those of the modules, and one for each kind of entry in the file of a source.</summary>
 internal sealed class ImportKinds(IEnumerable<IImportKind> ofRooms, EntryLaw law, RegistryDb db, ISources sources, IThirdParties bodies)
 {
     private readonly List<IImportKind> all =
@@ -20,19 +20,19 @@ internal sealed class ImportKinds(IEnumerable<IImportKind> ofRooms, EntryLaw law
     /// <summary>The kind with this key, or null.</summary>
     public IImportKind? Named(string key) => all.Find(kind => kind.Key == key);
 
-    /// <summary>The same for whoever may import it; null when there is none.</summary>
+    /// <summary>The kind with this key if the caller may import it, otherwise a refusal; null when there is no such kind.</summary>
     public Outcome<IImportKind>? Allowed(string key) =>
         Named(key) is not { } found ? null
         : Enters(found) ? found
         : Refusal.Of("no-duty", $"当前岗位“{db.Caller.PostTitle}”不能导入{found.Name}，请换用有此职责的岗位。");
 
-    /// <summary>Whether the caller may import it. Of several posts he goes on in the one that may.</summary>
+    /// <summary>Whether the caller may import the kind. A caller with several posts continues in the post that may.</summary>
     public bool Enters(IImportKind kind)
     {
         db.StandInPostThat(kind.IsFor);
         return IsFor(kind, db.Caller);
     }
 
-    // A list is taken in at once: there is nothing left to sign.
+    // A list is imported at once and nothing is signed afterwards, so the caller must be allowed to sign.
     private static bool IsFor(IImportKind kind, Caller caller) => kind.IsFor(caller) && caller.Signs;
 }

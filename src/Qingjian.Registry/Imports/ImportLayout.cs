@@ -21,7 +21,8 @@ internal sealed class ImportLayout : IDivisionScoped
     public static Task<Dictionary<string, IReadOnlyList<HeadingChoice>>> All(RegistryDb db, string kind, CancellationToken ct) =>
         Own(db, kind).AsNoTracking().ToDictionaryAsync(layout => layout.Digest, layout => layout.Choices, ct);
 
-    /// <summary>Adds to the pending changes that a layout is remembered. A unit is not: the next file with the same headings may have another.</summary>
+    /// <summary>Adds a remembered layout to the pending changes. Units are not remembered, because the next file with the same headings may have
+    /// others.</summary>
     public static async Task Keep(RegistryDb db, string kind, SheetLayout sheet, CancellationToken ct)
     {
         List<HeadingChoice> choices = [.. sheet.Headings.Select(heading => new HeadingChoice(heading.At, heading.Column, Skip: heading.How == "skipped"))];

@@ -15,7 +15,8 @@ internal sealed record ChosenReading(string? Sheet = null, int? Head = null, IRe
 /// <param name="Unread">Names of those that hold something and are not read.</param>
 internal sealed record ReadSheets(SheetLayout First, IReadOnlyList<SheetLayout> Read, IReadOnlyList<string> Unread);
 
-/// <summary>Finds the headings of each sheet, what they stand for, and the facts above the table or in the name of the file. Every import reads so.</summary>
+/// <summary>Finds the headings of each sheet, what they stand for, and the facts above the table or in the name of the file. Every import reads its files this
+/// way.</summary>
 internal sealed class ImportSheets(
     IImportKind kind,
     IReadOnlyList<TemplateColumn> columns,
@@ -36,7 +37,8 @@ internal sealed class ImportSheets(
         CancellationToken ct
     ) => new(kind, columns, await HeadingMemory.Of(db, kind.Key, ct), await ImportLayout.All(db, kind.Key, ct), () => sources.Owners(ct));
 
-    /// <summary>Reads one sheet, those with the same headings, and those whose reading needs nobody. Refused when no row looks like headings.</summary>
+    /// <summary>Reads one sheet, the sheets with the same headings, and those that can be read without a person's choices. Refuses when no row looks like
+    /// headings.</summary>
     public async Task<Outcome<ReadSheets>> Choose(IReadOnlyList<SheetTable> tables, string fileName, ChosenReading chosen)
     {
         var found = tables
@@ -111,7 +113,7 @@ internal sealed class ImportSheets(
             ]
         );
 
-    // The headings end above the first figure. Of the rows that may be the last, that counts of which the kind knows most.
+    // The headings end above the first figure. Among the candidates for the last heading row, the one in which the kind recognises most columns wins.
     private SheetLayout? OfExport(IExportKind export, SheetTable table, int? number) =>
         table
             .Rows.Take(Within)
@@ -146,7 +148,7 @@ internal sealed class ImportSheets(
     private async Task<SheetLayout> WithFacts(SheetLayout sheet, string fileName)
     {
         var parts = kind is IExportKind ? FurtherTable.Of(sheet) : [];
-        // A line between the headings and the first value begins a further table too, and the title speaks of its rows.
+        // A line between the headings and the first value also begins a further table, and the sheet's title still applies to that table's rows.
         var end = parts.Find(part => sheet.Below.First(row => row.Cells.Any(HeadingLevels.IsValue)).Number < part.Rows[0].Number)?.Rows[0].Number
             ?? int.MaxValue;
         var notes =
@@ -164,7 +166,7 @@ internal sealed class ImportSheets(
         return sheet with { Facts = facts, Parts = parts };
     }
 
-    // Above an ordinary list stand the day and the unit that made it, so only what the list cannot do without is taken from there.
+    // The lines above an ordinary list give the day and the unit that made it, so only facts that the list requires are taken from there.
     private async Task<Dictionary<string, string>> FactsOf(SheetLayout sheet, IEnumerable<SheetRow> lines, string[] names, IEnumerable<SheetRow> rows)
     {
         var shown = kind is IExportKind || sheet.IsConfirmed ? sheet.Headings : Headings.Proposed(sheet.Headings, columns);

@@ -14,7 +14,8 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
             $"没有找到表头：前10行里没有“{columns[0].Title}”等列名。请指定各列对应模板的哪一列，或者下载模板填写。日期或者钟点横着排的表，请先用“选择性粘贴 › 转置”改成每个时间一行。"
         );
 
-    /// <summary>A converted value, a flag, a unit, a kind of plate, a term: without such a column a row may say something else.</summary>
+    /// <summary>Whether a heading names a converted value, a flag, a unit, a kind of plate or a term. Without such a column a row may mean something
+    /// else.</summary>
     public static bool MayChangeMeaning(string heading) => Meaningful().IsMatch(heading);
 
     /// <summary>The required columns that a sheet lacks and that nobody asks for later.</summary>
@@ -93,7 +94,7 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
         );
     }
 
-    // Rows that the file hides, by a filter or by hand, are left out: whoever sends it means what he sees.
+    // Rows that the file hides, by a filter or by hand, are left out, because the sender means only the visible rows.
     private static void Add(
         List<ImportRow> rows,
         List<string> left,
@@ -145,7 +146,7 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
         }
     }
 
-    // A further table keeps the facts that it does not state itself, but another firm has outlets of its own.
+    // A further table inherits the facts that it does not state itself, but not the outlet if it names another firm.
     private static List<string> Further(List<string> before, List<string> titles, IReadOnlyDictionary<string, string> facts)
     {
         var otherFirm = facts.TryGetValue(Owners.EnterpriseTitle, out var firm) && firm != before[titles.IndexOf(Owners.EnterpriseTitle)];
@@ -156,11 +157,11 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
     private static string UnitBeside(Heading heading, TemplateColumn column, string above)
     {
         var (unit, own) = (Amounts.UnitOf(heading.Title), Amounts.UnitOf(column.Title));
-        // Of two rows of headings the upper may have it: SO2（mg/m3）浓度. The letter of 苯并（a）芘 is none.
+        // With two heading rows the unit may be in the upper one: SO2（mg/m3）浓度. The letter in 苯并（a）芘 is not a unit.
         if (unit.Length == 0 && Amounts.UnitOf(heading.Title[..(heading.Title.LastIndexOf('）') + 1)]) is { Length: > 1 } inner)
             unit = inner;
         (unit, above) = (Amounts.AsRate(unit, own), Amounts.AsRate(above, own));
-        // One that nobody knows hands its rows back, which would else be read in the unit of the column.
+        // An unknown unit is appended too, so that its rows are handed back instead of being read in the column's unit.
         if (unit.Length == 0 && own.Length > 0 && column.Measured)
             unit = Quotient().Match(heading.Title).Value;
         if (unit.Length == 0 && heading.Unit is { } chosen)
@@ -184,8 +185,8 @@ internal sealed partial record ImportTable(IReadOnlyList<ImportRow> Rows, IReadO
             ? (cell == "是" ? "" : "不") + asked
             : cell;
 
-    // A figure without its unit; 0.06L is less than a detection limit of 0.06, and 21.3(N) has its flag behind it.
-    // ND takes the unit too, for the limit beside it stands in that.
+    // A figure without its unit; 0.06L is less than a detection limit of 0.06, and 21.3(N) is followed by its flag. ND takes the unit too, because the limit
+    // beside it is in that unit.
     [GeneratedRegex(
         "([0-9]|10[⁻⁺]?[⁰¹²³⁴⁵⁶⁷⁸⁹]+)(\\s?[LNFMSDCTB]|\\)|\\s?[(\\[]\\p{L}{1,6}[)\\]]|及?以[上下])?$"
             + "|^(?i:N\\.?D\\.?|B?DL|L|<\\s*(M?DL|LOD|LOQ))$|^(未检测?[出到]|.{0,6}检[出测]限)$"

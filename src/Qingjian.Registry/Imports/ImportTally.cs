@@ -17,7 +17,7 @@ internal enum RowOutcome
 }
 
 /// <summary>The rows of a whole batch by their outcome; the first five add up to all rows.</summary>
-/// <param name="Differing">Rows of which a cell is stored otherwise than it reads.</param>
+/// <param name="Differing">Rows with a cell that is stored differently from how it was written.</param>
 /// <param name="ToCheck">Rows that a person should look at.</param>
 /// <param name="OpenWords">Doubtful words for which a row still waits.</param>
 internal sealed record ImportCounts(int Added, int Changed, int Known, int Waiting, int Refused, int Differing, int ToCheck, int OpenWords);
@@ -35,7 +35,7 @@ internal sealed record ImportEffect(string Text, int Rows);
 /// <summary>Counts the checked rows of a batch, and keeps those that the page shows.</summary>
 internal sealed class ImportTally
 {
-    // So many rows of each sort are shown before a frequent sort may fill the page.
+    // This many rows of each sort are shown before a frequent sort may fill the page.
     private const int OfEachSort = 100;
 
     private readonly int[] outcomes = new int[Enum.GetValues<RowOutcome>().Length];
@@ -75,7 +75,7 @@ internal sealed class ImportTally
         toCheck += IsToCheck(row) ? 1 : 0;
         if (row.Effect is { } effect && outcome is RowOutcome.Added or RowOutcome.Changed)
             effects[effect] = effects.GetValueOrDefault(effect) + 1;
-        // Nobody is asked about a row that is skipped whatever he says.
+        // The sender is not asked about a row that is skipped whatever the answer.
         foreach (var doubt in row.Doubts.Where(doubt => outcome != RowOutcome.Known || doubt.Chosen is not null))
             Count(doubt);
         Show(row, outcome);
@@ -132,7 +132,7 @@ internal sealed class ImportTally
             var seen = sorts[sort] = sorts.GetValueOrDefault(sort) + 1;
             (tier, rank) = seen <= OfEachSort ? (0, seen) : (row.IsGood ? 2 : 1, 0);
         }
-        // The queue gives up its smallest first.
+        // The queue removes its smallest priority first, so the priorities are negated.
         shown.Enqueue((row, all), (-tier, -rank, -all));
         if (++all > CheckImport.MaxShown)
             shown.Dequeue();

@@ -37,7 +37,7 @@ internal static class ImportTemplates
             .Where(each => !each.Item.Rare || rows.Exists(row => row.Row.Cells.ElementAtOrDefault(each.Index) is { Length: > 0 }))
             .ToList();
         var file = TemporaryFile.Open();
-        // The faults stand in a last column of the template itself: mended, the same file goes up again.
+        // The faults are written in a last column of the template itself, so the same file can be uploaded again once it is corrected.
         SheetTemplate.Write(
             file,
             kind.Name,

@@ -3,7 +3,7 @@ namespace Qingjian.Registry.Imports;
 /// <summary>What a sheet of people made and changed; the former states are those that the house keeps of such rows.</summary>
 internal sealed class ImportTrace
 {
-    // Whatever the import wrote, it wrote at the moment of its part.
+    // The time after a part's timestamp within which the import made all its writes.
     private static readonly TimeSpan Writing = TimeSpan.FromMinutes(1);
 
     public required string Id { get; init; }
@@ -32,7 +32,7 @@ internal sealed class ImportTrace
             };
     }
 
-    /// <summary>How a row stood before an import; null when that did not change it.</summary>
+    /// <summary>The state of a row before an import; null if the import did not change the row.</summary>
     public static Task<IKeepsHistory?> Before(IKeepsHistory row, DateTimeOffset imported, RegistryDb db, CancellationToken ct) =>
         db.Before(row, imported, imported + Writing, ct);
 

@@ -1,6 +1,7 @@
 namespace Qingjian.Registry.Imports;
 
-/// <summary>What a bureau has said that a doubtful word means. It holds while the options are the same: a new candidate makes it a new question.</summary>
+/// <summary>The meaning that a bureau has chosen for a doubtful word. It applies while the options are the same: a new candidate makes it a new
+/// question.</summary>
 internal sealed class ImportWord : IDivisionScoped
 {
     public required string Id { get; init; }
@@ -11,7 +12,7 @@ internal sealed class ImportWord : IDivisionScoped
     public required string Title { get; init; }
     public required string Typed { get; init; }
 
-    /// <summary>One a line.</summary>
+    /// <summary>The options, one per line.</summary>
     public required string Options { get; init; }
     public required string Chosen { get; init; }
     public required string PersonId { get; init; }

@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>判定导入的数据: asks for the verdicts on an import that was taken without them, and tells how far they are.</summary>
+/// <summary>判定导入的数据: requests the verdicts on an import that was stored without them, and reports their progress.</summary>
 internal static class JudgeImport
 {
     public static void Map(RouteGroupBuilder imports)

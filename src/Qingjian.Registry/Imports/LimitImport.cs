@@ -144,7 +144,7 @@ internal sealed class LimitImport(RegistryDb db, ISources sources, IStations sta
     private async Task<AuditRecord?> Take(SourceOutlet outlet, OwnLimit limit, CancellationToken ct)
     {
         db.Limits.Add(OutletActions.Make(limit, outlet.Id));
-        // Rows taken together see each other's factors only here.
+        // Rows imported together see each other's factors only in the change tracker.
         var here = db.Factors.Local.Where(f => f.OutletId == outlet.Id).ToList();
         if (!here.Exists(f => f.Code == limit.Code) && !await db.Factors.AnyAsync(f => f.OutletId == outlet.Id && f.Code == limit.Code, ct))
         {

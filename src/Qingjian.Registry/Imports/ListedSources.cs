@@ -4,19 +4,19 @@ using Qingjian.Registry.Sources.Checks;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>Fills in what published lists of sources leave out and other cells of the row tell. Each such value is said in a note.</summary>
+/// <summary>Fills in values that published lists of sources leave out but other cells of the row reveal. Each such value is reported in a note.</summary>
 internal static class ListedSources
 {
     private const int LongestPlace = 20;
 
-    /// <summary>The credit code without the number of a site behind it; that of the permit where the cell holds none.</summary>
+    /// <summary>Sets the credit code without any site number after it; if the cell is empty, uses the code in the permit number.</summary>
     public static EnterpriseForm WithCode(EnterpriseForm form, List<FormNote> notes)
     {
         var code = Plants.CodeOf(form.CreditCode);
         var ofPermit = CreditCode.OfPermit(form.PermitNo);
         if (code.Length > 1)
         {
-            // The refusal of a wrong code offers that of the permit itself.
+            // Only a valid code gets this note; the refusal of an invalid code already suggests the permit's code.
             if (ofPermit is not null && ofPermit != code && CreditCode.Read(code).Try(out _, out _))
                 notes.Add(new("creditCode", $"与排污许可证编号的前18位（{ofPermit}）不同，请核对。"));
             if (code == CodeText.Normalise(form.CreditCode, out _))
@@ -24,7 +24,7 @@ internal static class ListedSources
             notes.Add(new("creditCode", $"“{form.CreditCode}”括号里的厂区序号不是代码的一部分，已读作{code}。"));
             return form with { CreditCode = code };
         }
-        // A single sign, such as 0, holds the place of a code.
+        // A single character, such as 0, is a placeholder and not a code.
         if (code.Length == 1)
             notes.Add(new("creditCode", $"“{code}”不是代码，按没有填写处理。"));
         if (ofPermit is null || form.NoCreditCode)

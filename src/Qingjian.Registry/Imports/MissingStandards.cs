@@ -3,8 +3,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>For the opening guide: the emission standards that outlets name. An outlet cannot be put under a standard that the installation lacks, so
-/// those stand in the rows of the last list of outlets that were handed back.</summary>
+/// <summary>For the opening guide: the emission standards that outlets name. An outlet cannot be put under a standard that the installation lacks, so missing
+/// standards are found in the rows that were handed back from the last list of outlets.</summary>
 internal sealed class MissingStandards(RegistryDb db, ISourceRules rules) : IOpeningSource
 {
     private const int MaxNamed = 6;

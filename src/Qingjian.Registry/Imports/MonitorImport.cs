@@ -9,7 +9,7 @@ namespace Qingjian.Registry.Imports;
 /// <summary>监测设备（数采仪）, each bound to its outlet.</summary>
 internal sealed class MonitorImport(RegistryDb db, ISources sources, IStations stations, SecretBox secrets) : IImportKind
 {
-    // Figures that loggers of HJ 212 have as their password.
+    // The number of digits that HJ 212 loggers have in their password.
     private const int UsualPassword = 6;
 
     private static readonly Dictionary<string, string> Titles = new()

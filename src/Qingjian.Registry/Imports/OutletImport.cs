@@ -5,7 +5,7 @@ using Qingjian.Registry.Sources.Checks;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>排放口, each with the emission standard it is held to.</summary>
+/// <summary>排放口, each with the emission standard that applies to it.</summary>
 internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck checks, DutiesCheck duties, ISourceRules rules, FactorWords words) : IImportKind
 {
     private static readonly Dictionary<string, string> Titles = new()
@@ -100,7 +100,7 @@ internal sealed class OutletImport(RegistryDb db, ISources sources, OutletCheck 
             cells.Stores("排放口编号", form.Code);
             ListedSources.ShowConverted(cells, cells.Choice("坐标系", SourceWords.Datums, Datum.Unknown), form.Longitude, form.Latitude);
             cells.LiesAt($"{owner?.Name} {form.Code}".Trim(), form.Longitude, form.Latitude);
-            // Both depend on the medium, and say nothing true without it.
+            // The standard and the factors depend on the medium, and cannot be checked without it.
             var (standard, factors) = Enum.IsDefined(medium) ? (Standard(cells, form, medium, today), Factors(cells, medium)) : (null, []);
             if (owner is not null && form.Code.Length > 0)
             {

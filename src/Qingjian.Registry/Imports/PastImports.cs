@@ -9,8 +9,8 @@ internal static class PastImports
 {
     private const int PageSize = 10;
 
-    /// <summary>His own imports, and those in his area of the kinds that he imports himself. People of enterprises share an area with other
-    /// enterprises, so they have only their own.</summary>
+    /// <summary>The caller's own imports, and those in his area of the kinds that he may import. Enterprise users share an area with other enterprises, so they
+    /// see only their own.</summary>
     public static IQueryable<ImportBatch> OfColleagues(RegistryDb db, ImportKinds kinds)
     {
         var person = db.Caller.PersonId;

@@ -4,7 +4,7 @@ using Qingjian.Registry.Sources.Checks;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>The sources that were registered when an import began, and which of them a row speaks of.</summary>
+/// <summary>The sources that were registered when an import began, for finding the source that a row refers to.</summary>
 internal sealed class RegisteredSources
 {
     private readonly ILookup<string?, Enterprise> byCode;
@@ -34,11 +34,11 @@ internal sealed class RegisteredSources
     /// <summary>The plants of a credit code, in all areas.</summary>
     public IEnumerable<Enterprise> Of(string? code) => byCode[code];
 
-    /// <summary>Whether a file of the caller's area bears the name, a merged one too.</summary>
+    /// <summary>Whether a file in the caller's area has the name, merged files included.</summary>
     public bool Bears(string name) => names.Contains(UserInput.NameKey(name));
 
-    /// <summary>The file that a row speaks of; null for a new one. Without a code the name decides. With one: the plant of this permit, of this name, the
-    /// file of this name that has no code yet, or the one plant from which nothing tells the row apart.</summary>
+    /// <summary>The file that a row refers to; null for a new source. Without a code the name decides. With a code, the order is: the plant with this permit,
+    /// the plant with this name, the file with this name that has no code yet, or the only plant that nothing distinguishes from the row.</summary>
     public Enterprise? Meant(EnterpriseForm typed)
     {
         var named = byName[UserInput.NameKey(typed.Name)].ToList();
@@ -47,7 +47,7 @@ internal sealed class RegisteredSources
         var row = typed with { PermitNo = typed.PermitNo is null ? null : CodeText.Normalise(typed.PermitNo, out _) };
         var plants = byCode[read.Code.Value].Where(e => visible.Contains(e.Id)).ToList();
         return plants.Find(e => row.PermitNo is not null && e.PermitNo == row.PermitNo)
-            // Of the same name and site, a plant has got a new permit.
+            // A plant with the same name and site is the same plant with a new permit.
             ?? Only(plants.FindAll(e => named.Contains(e) && (Plants.AreOne(e, row) || !Plants.LieApart(e, row))))
             ?? (Only(named) is { CreditCode: null } uncoded ? uncoded : Only(plants.FindAll(e => Plants.AreOne(e, row))));
 

@@ -5,7 +5,8 @@ using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>Sources for upper platforms, in the words of <see cref="EnterpriseImport"/>, so that another house can take them in. No telephones.</summary>
+/// <summary>Sources for upper platforms, in the wording of <see cref="EnterpriseImport"/>, so that another installation can import them. No telephone
+/// numbers.</summary>
 internal sealed class ReportableSources(ISources sources, EntryLaw law) : IReportable
 {
     private readonly Dictionary<string, Func<SourceEnterprise, object?>> fields = new()

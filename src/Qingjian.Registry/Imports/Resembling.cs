@@ -16,7 +16,7 @@ internal static class Resembling
         var measured = Amounts.UnitOf(heading).Length > 0;
         return (
             columns.FirstOrDefault(column => Words(column).Any(word => word.Equals(bare, Same) || word.Equals(whole, Same)))
-            // 处罚金额/万元 is 处罚金额（元） in another unit. Without a unit it is nothing that is known.
+            // 处罚金额/万元 is 处罚金额（元） in another unit. Without a unit the heading matches nothing known.
             ?? columns.FirstOrDefault(column => measured && column.Also.Any(word => Amounts.UnitOf(word).Length > 0 && Bare(word) == bare))
             ?? columns.FirstOrDefault(column => Bare(column.Title).Replace("日期", "时间", Same) == bare.Replace("日期", "时间", Same))
             ?? columns.FirstOrDefault(column => inner is not null && Words(column).Contains(inner))
@@ -43,7 +43,7 @@ internal static class Resembling
 
     private const StringComparison Same = StringComparison.OrdinalIgnoreCase;
 
-    // A table of the state names the authority, its source and the party's head beside the party, under headings that end alike.
+    // An official table names the authority, its source and the party's head beside the party, under headings with the same ending.
     private static readonly string[] Others = ["机关", "来源单位", "代表人", "举报人", "投诉人", "来电人", "运维单位", "上级单位"];
 
     private static bool IsOfAnother(string words) => Others.Any(other => words.Contains(other, StringComparison.Ordinal));

@@ -126,7 +126,7 @@ internal static class SettleImport
     public static ImportRow Settled(ImportRow row, CellDoubt doubt)
     {
         var words = (row.Settled ?? []).ToList();
-        // With another answer it is another row, and no longer the double that it was handed back as.
+        // With a different answer it is a different row, and no longer the duplicate that it was handed back as.
         var clashes = words.RemoveAll(word => (word.Column, word.Typed) == (doubt.Column, doubt.Typed)) > 0 ? null : row.Clashes;
         if (doubt.Chosen is { } chosen)
             words.Add(new(doubt.Column, doubt.Typed, chosen));
@@ -143,7 +143,7 @@ internal static class SettleImport
     )
     {
         var memory = await WordMemory.Of(db, kind.Key, found.Columns, ct);
-        // That a column is not needed is said once, and always kept.
+        // The answer that a column is not needed is given once, and always remembered.
         foreach (var doubt in found.Doubts.Where(doubt => remember is not null || doubt.Column < 0))
             memory.Keep(doubt, Keeps(doubt) ? doubt.Chosen : null);
         if (db.ChangeTracker.HasChanges())

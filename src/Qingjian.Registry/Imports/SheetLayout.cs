@@ -19,7 +19,7 @@ internal sealed partial record SheetLayout(SheetTable Table, SheetRow Head, IRea
     /// <summary>What holds for all rows and stands in no column, by the title of the template's column.</summary>
     public IReadOnlyDictionary<string, string> Facts { get; init; } = new Dictionary<string, string>();
 
-    /// <summary>Of an export: the further tables on the sheet.</summary>
+    /// <summary>For an export: the further tables on the sheet.</summary>
     public IReadOnlyList<FurtherTable> Parts { get; init; } = [];
 
     public IEnumerable<SheetRow> Above => Table.Rows.TakeWhile(row => row.Number < Top);
@@ -54,7 +54,8 @@ internal sealed partial record SheetLayout(SheetTable Table, SheetRow Head, IRea
             );
         });
 
-    /// <summary>Why a row below the headings is no row of the list, in the words that name it to the sender; null for a row of the list.</summary>
+    /// <summary>Builds a function that says why a row below the headings is not a data row, in the words shown to the sender; it returns null for a data
+    /// row.</summary>
     public Func<SheetRow, string?> NoRows(IReadOnlyList<TemplateColumn> columns)
     {
         var read = Headings.Where(heading => heading.Column is not null).ToList();
@@ -65,7 +66,7 @@ internal sealed partial record SheetLayout(SheetTable Table, SheetRow Head, IRea
         {
             if (between.Contains(row.Number))
                 return "下一张表的标题或者表头";
-            // Printed lists say their headings again on each page.
+            // Printed lists repeat their headings on each page.
             if (
                 (Headings.Count > 1 && Headings.All(h => Imports.Headings.Plain(row.Cell(h.At)) == h.Title))
                 || again.Exists(one => one.Cells.SequenceEqual(row.Cells))

@@ -12,8 +12,8 @@ internal static class ShowImportShapes
     /// <param name="Place">Its row, e.g. 第3行.</param>
     /// <param name="Good">The row can be taken.</param>
     /// <param name="Rings">Of an area: outer rings and holes. Degrees CGCS2000, as all others.</param>
-    /// <param name="Line">Of a line.</param>
-    /// <param name="Point">Of a point.</param>
+    /// <param name="Line">The corners, if the shape is a line.</param>
+    /// <param name="Point">The position, if the shape is a point.</param>
     internal sealed record Drawn(string Place, string Name, bool Good, IReadOnlyList<double[][]>? Rings, IReadOnlyList<double[]>? Line, double[]? Point);
 
     /// <param name="Region">Division whose borders lie below.</param>

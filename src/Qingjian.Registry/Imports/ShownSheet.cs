@@ -7,7 +7,7 @@ namespace Qingjian.Registry.Imports;
 /// <param name="Omitted">How many rows between those are not shown.</param>
 internal sealed record ShownSheet(string Name, IReadOnlyList<ShownRow> Rows, IReadOnlyList<MergedCells> Merged, int Omitted)
 {
-    // The hours of a month, and the sums below a table.
+    // Enough rows for the hours of a month, and for the sums below a table.
     private const int First = 760,
         Last = 10,
         LongestCell = 60;
@@ -43,7 +43,7 @@ internal sealed record ShownSheet(string Name, IReadOnlyList<ShownRow> Rows, IRe
     private static string FactsIn(SheetRow row, SheetLayout sheet) =>
         sheet.Facts.Values.Any(fact => row.Cells.Any(cell => cell.Contains(fact, StringComparison.Ordinal))) ? "读出的内容见表格上方" : "标题或者说明";
 
-    // A platform leaves flagged values out of its sums, so a sum is only held to what it can be whichever rows were left out.
+    // A platform leaves flagged values out of its sums, so a sum is checked only against what it could be, whichever rows were left out.
     private static string Agreement(string what, SheetRow row, SheetLayout sheet, Lazy<List<SheetRow>> data)
     {
         Func<decimal, List<decimal>, decimal, bool>? fits = what switch

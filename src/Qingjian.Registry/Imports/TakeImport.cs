@@ -4,21 +4,21 @@ using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>收下: takes the good rows of an uploaded list in.</summary>
+/// <summary>收下: imports the valid rows of an uploaded list.</summary>
 internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals live, Leases leases)
 {
-    /// <summary>How long a list counts as being worked on after the last news of it.</summary>
+    /// <summary>How long a batch counts as running after it last reported progress.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
-    /// <summary>Waits until no other import of the kind runs. The rows are checked after that, so they meet what the other has stored.</summary>
+    /// <summary>Waits until no other import of the kind runs. The rows are checked afterwards, so the check sees what the other import stored.</summary>
     public Task<Lease> WaitForTurn(IImportKind kind, CancellationToken ct) => leases.Take(NameLease(kind), ct);
 
     public Task<bool> IsAnotherRunning(IImportKind kind, CancellationToken ct) => leases.IsHeld(NameLease(kind), ct);
 
     private static string NameLease(IImportKind kind) => $"import {kind.Key}";
 
-    /// <summary>Takes what is good and keeps the rest for mending. The rows of a part go in together; where one spoils the others, each goes by itself, so
-    /// what another person registers meanwhile costs one row, never the others.</summary>
+    /// <summary>Imports the valid rows and stores the rest for correction. The rows of a part are committed together; if that fails, each is committed alone,
+    /// so a record that another person registers meanwhile fails only one row.</summary>
     public async Task Run(string id, bool judge, CancellationToken ct)
     {
         var batch = await db.Imports.AsNoTracking().SingleAsync(b => b.Id == id, ct);
@@ -40,7 +40,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         await End(id, kind, judge, $"收下{taken}行，退回{left}行", ct);
     }
 
-    // Takes the good ones of some rows in together, and gives the others.
+    // Checks the rows, commits the valid ones together, and returns the rest.
     private static async Task<List<ImportRow>> Some(
         IImportKind kind,
         IReadOnlyList<TemplateColumn> columns,
@@ -60,8 +60,8 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         return [.. rest, .. await Good(kind, columns, id, good, ct)];
     }
 
-    /// <summary>Takes rows that were found good in together.</summary>
-    /// <returns>Those that met what somebody else has stored since.</returns>
+    /// <summary>Commits rows that passed the check together, or one by one if that fails.</summary>
+    /// <returns>The rows that conflict with what somebody else has stored since the check.</returns>
     public static async Task<List<ImportRow>> Good(
         IImportKind kind,
         IReadOnlyList<TemplateColumn> columns,
@@ -78,12 +78,12 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         return rest;
     }
 
-    /// <summary>Records that a batch was taken, and has its values judged where that is asked for.</summary>
+    /// <summary>Records that a batch was imported, and has its values judged if requested.</summary>
     public async Task End(string id, IImportKind kind, bool judge, string result, CancellationToken ct)
     {
         if (judge && kind is IExportKind export)
             await export.Judge(id, ct);
-        // Some kinds make their rows count only here, so a batch that is shown as taken must have passed it.
+        // Some kinds put their rows into effect only in this call, so it must come before the batch is marked as imported.
         await kind.Taken(ct);
         db.ChangeTracker.Clear();
         var kept = await db.Imports.SingleAsync(b => b.Id == id, ct);
@@ -93,8 +93,8 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         live.Raise("imports");
     }
 
-    /// <summary>Takes all rows as one thing, or none while any has a fault.</summary>
-    /// <returns>Console address of what was made.</returns>
+    /// <summary>Imports all rows as one entity, or none while any row has a fault.</summary>
+    /// <returns>Console address of the created entity.</returns>
     public async Task<Outcome<string>> Whole(string id, IWholeImport kind, CancellationToken ct)
     {
         try
@@ -127,8 +127,8 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         }
     }
 
-    /// <summary>Takes the good rows of a list that opens accounts. The first passwords stand in the answer alone, so once they are in force nothing
-    /// is cancelled.</summary>
+    /// <summary>Imports the valid rows of a list that opens accounts. The initial passwords exist only in the response, so once they are in force the remaining
+    /// steps cannot be cancelled.</summary>
     public async Task<Outcome<List<PasswordSlip>>> WithAccounts(string id, IAccountImport kind, CancellationToken ct)
     {
         try
@@ -154,7 +154,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         }
     }
 
-    // A part shrinks once its rows are in: a list that broke off goes on where it was.
+    // Removes the imported rows from the stored part, so an interrupted import resumes where it stopped.
     private async Task Keep(ImportPart part, List<ImportRow> rest, CancellationToken ct)
     {
         if (rest.Count == part.Rows.Count && rest.TrueForAll(row => row.Clashes is null))
@@ -179,7 +179,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         try
         {
             var (audits, together) = (new List<AuditRecord>(), 0);
-            // What the file says as it is stored already writes nothing.
+            // A row that equals the stored record writes nothing.
             foreach (var row in rows.Where(row => row.Changes is not { Count: 0 }))
             {
                 tracing?.NextRow(row.Row.Place(), LabelOf(row.Row, columns));
@@ -190,7 +190,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
             }
             if (together > 0)
                 audits.Add(new AuditRecord("import.rows", "import", id, $"导入{kind.Name}：自{rows[0].Row.Place()}起{together}行"));
-            // The rows are counted in the transaction that stores them, so the count is true after a kill.
+            // The rows are counted in the transaction that stores them, so the count is correct even if the process is killed.
             if (audits.Count > 0)
                 await db.BeginTransaction(ct);
             await db.Database.ExecuteSqlAsync($"UPDATE registry_import SET taken = taken + {rows.Count} WHERE id = {id}", ct);
@@ -204,7 +204,7 @@ internal sealed class TakeImport(RegistryDb db, ImportKinds kinds, LiveSignals l
         }
     }
 
-    // A person knows a row by the beginnings of its first required cells.
+    // Labels a row for people with the beginnings of its first required cells.
     private static string LabelOf(ImportRow row, IReadOnlyList<TemplateColumn> columns) =>
         string.Join(
             ' ',

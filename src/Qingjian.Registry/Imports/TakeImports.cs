@@ -4,21 +4,22 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>Takes long lists one after the other while people go on. A list whose work broke off is taken again by its owner: what is in stays in.</summary>
+/// <summary>Runs large imports in the background, one after the other. After a failure the committed rows remain, and the owner starts the import
+/// again.</summary>
 internal sealed class TakeImports(IServiceScopeFactory scopes, MainDatabase database, Node node, ILogger<TakeImports> log) : BackgroundService
 {
-    /// <summary>Work on a batch, with the services of a scope in which its sender acts.</summary>
+    /// <summary>Work on a batch, with the services of a scope whose caller is the user who queued it.</summary>
     public delegate Task Work(IServiceProvider services, CancellationToken ct);
 
     private readonly Channel<(string Id, Caller Caller, Work Work)> waiting = Channel.CreateUnbounded<(string, Caller, Work)>();
 
-    /// <summary>Puts a list in the line.</summary>
+    /// <summary>Queues the work on a batch.</summary>
     public void Add(string id, Caller caller, Work work) => waiting.Writer.TryWrite((id, caller, work));
 
     /// <summary>Names this program among those that share the database, and stays the same over a restart.</summary>
     public string Program { get; } = $"{node.Name} {Path.GetFullPath(database.Folder)}";
 
-    /// <summary>Gives back what this program had claimed when it ended. A start without such claims writes nothing.</summary>
+    /// <summary>Releases the batches that this program still had claimed when it last stopped. A start without such claims writes nothing.</summary>
     public override async Task StartAsync(CancellationToken ct)
     {
         const string own = "WHERE claimed_by = @p0 AND working_until IS NOT NULL";
@@ -45,7 +46,7 @@ internal sealed class TakeImports(IServiceScopeFactory scopes, MainDatabase data
         }
     }
 
-    // What broke the import may be the database, and a fault that left here would end the program.
+    // Catches its own failures: the database may be what broke the import, and an exception escaping from here would stop the program.
     private async Task GiveBack(RegistryDb db, string id)
     {
         try

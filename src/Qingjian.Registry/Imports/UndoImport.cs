@@ -7,17 +7,18 @@ using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>撤销整次导入: what it made is removed, what it changed stands as before. What somebody has worked with since stays as it is, and is named.</summary>
+/// <summary>撤销整次导入: removes the records that an import created and restores those that it changed. Records that somebody has worked with since stay as they are
+/// and are listed.</summary>
 internal static class UndoImport
 {
-    /// <param name="Most">The answer comes after about so many rows, and says where to go on. Without it, all rows are taken back.</param>
-    /// <param name="From">The <c>next</c> of the answer before.</param>
+    /// <param name="Most">The call returns after about this many rows and says where to continue. Without it, all rows are undone.</param>
+    /// <param name="From">The <c>next</c> of the previous response.</param>
     internal sealed record Request([FormField("撤销理由", MaxLength = 500)] string Reason, int? Most = null, long? From = null);
 
     /// <param name="Removed">Stored records that the import had made; one row of the file may have made several.</param>
-    /// <param name="Restored">Stored records that it had changed.</param>
+    /// <param name="Restored">Stored records that the import had changed.</param>
     /// <param name="Kept">Stored records that were changed or used since.</param>
-    /// <param name="RemovedRows">Rows of the file whose records go.</param>
+    /// <param name="RemovedRows">Rows of the file whose records are removed.</param>
     /// <param name="RestoredRows">Rows whose changes are taken back.</param>
     /// <param name="KeptRows">Rows that stay, each with its reason.</param>
     /// <param name="Left">Rows that this call did not reach.</param>
@@ -30,11 +31,11 @@ internal static class UndoImport
         private static Lines Of(UndoLines lines) => new(lines.Count, lines.Named);
     }
 
-    /// <param name="Count">All of them.</param>
-    /// <param name="Named">The first of them.</param>
+    /// <param name="Count">Total number of rows.</param>
+    /// <param name="Named">The first rows, listed individually.</param>
     internal sealed record Lines(int Count, IReadOnlyList<UndoLine> Named);
 
-    /// <summary>Says what taking it back would do, of its last rows where it has more than a check shows.</summary>
+    /// <summary>Reports what undoing the import would do. If it has more rows than a check shows, only its last rows are covered.</summary>
     public static async Task<Outcome<Undone>> Preview(
         string id,
         RegistryDb db,
@@ -107,7 +108,7 @@ internal static class UndoImport
         }
         finally
         {
-            // Also where it broke off: the parts before are gone.
+            // Runs after a failure too, because the earlier parts are already undone.
             await kind.Db.DiscardChanges();
             await ImportBatch.Release(id, db);
             if (undo.Wrote)

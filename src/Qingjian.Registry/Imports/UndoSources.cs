@@ -3,7 +3,8 @@ using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>Labels and the risk score go with an enterprise. One that a list moved to another area takes its things back along.</summary>
+/// <summary>Labels and the risk score are removed with an enterprise. An enterprise that an imported list moved to another area moves back with its
+/// entities.</summary>
 internal sealed class UndoEnterprises(MoveSource move) : UndoRule
 {
     public override string Table => "registry_enterprise";
@@ -28,7 +29,7 @@ internal sealed class UndoEnterprises(MoveSource move) : UndoRule
     }
 }
 
-/// <summary>An outlet stays while a logger speaks for it.</summary>
+/// <summary>An outlet is not removed while a logger is bound to it.</summary>
 internal sealed class UndoOutlets : UndoRule
 {
     public override string Table => "registry_outlet";
@@ -40,7 +41,7 @@ internal sealed class UndoOutlets : UndoRule
         ];
 }
 
-/// <summary>A logger stays once its MN stands in the tables of the line or of the figures.</summary>
+/// <summary>A logger is not removed once its MN appears in the connection tables or the measurement tables.</summary>
 internal sealed class UndoMonitors : UndoRule
 {
     public override string Table => "registry_monitor";
@@ -52,7 +53,7 @@ internal sealed class UndoMonitors : UndoRule
         ];
 }
 
-/// <summary>A factor that came with one limit stays for the other limits on it.</summary>
+/// <summary>A factor that was imported with one limit is not removed while other limits use it.</summary>
 internal sealed class UndoFactors(RegistryDb db) : UndoRule
 {
     public override string Table => "registry_factor";

@@ -3,12 +3,13 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>A row with something in a column that is not read and may change its meaning waits until a person has said that it does not.</summary>
+/// <summary>Holds back a row that has a value in an unread column which may change its meaning, until a person confirms that the column does not
+/// matter.</summary>
 internal static class UnreadColumns
 {
     private const string NotNeeded = "不影响，不读这一列";
 
-    /// <summary>The columns of a sheet that hold the rows which fill them. Of measurements, that is any column that is not known.</summary>
+    /// <summary>The columns of a sheet that hold back every row with a value in them. For measurements, that is any unknown column.</summary>
     public static List<Heading> Of(SheetLayout sheet, IImportKind kind, IReadOnlyList<TemplateColumn> columns) =>
         [
             .. sheet.Headings.Where(heading => heading.IsOpen && (kind is IExportKind || ImportTable.MayChangeMeaning(heading.Title))),
@@ -31,7 +32,8 @@ internal static class UnreadColumns
         && 2 * beyond.Count > all.Count
         && beyond.Distinct().Skip(2).Any();
 
-    /// <summary>The same check, with a question for each such column. Nobody is asked about a row that is skipped whatever he says.</summary>
+    /// <summary>Wraps a check so that it asks a question for each such unread column. No question is asked for a row that is skipped whatever the
+    /// answer.</summary>
     public static CheckRow WithUnread(this CheckRow check) =>
         async row =>
         {

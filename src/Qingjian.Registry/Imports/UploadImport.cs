@@ -4,17 +4,17 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Imports;
 
-/// <summary>Reads an uploaded table into the columns of its template, keeps the rows as a batch, and answers how they check.</summary>
+/// <summary>Reads an uploaded table into the columns of its template, stores the rows as a batch, and returns the result of checking them.</summary>
 internal static class UploadImport
 {
     /// <param name="kind">Key of an <see cref="IImportKind"/>.</param>
     /// <param name="file">The table.</param>
-    /// <param name="head">Row of the headings, from 1; found by itself when missing.</param>
+    /// <param name="head">Row of the headings, from 1; detected automatically when missing.</param>
     /// <param name="mapping">Columns as a person chose them: [{"at":1,"column":"企业名称"}].</param>
     /// <param name="given">Values for all rows, for columns the list lacks: {"行业代码":"3011"}.</param>
-    /// <param name="changes">Rows about what is stored already change it.</param>
-    /// <param name="sheet">Name of the sheet that head and mapping speak of; that whose headings fit best when missing.</param>
-    /// <param name="remember">False reads the file by the mapping without keeping that for the next.</param>
+    /// <param name="changes">Whether rows that match a stored record update it.</param>
+    /// <param name="sheet">Name of the sheet that head and mapping refer to; when missing, the sheet whose headings fit best.</param>
+    /// <param name="remember">False applies the mapping to this file without storing it for the next upload.</param>
     public static async Task<Outcome<ImportEndpoints.View>> Handle(
         string kind,
         IFormFile file,
@@ -86,7 +86,7 @@ internal static class UploadImport
     )
     {
         var (person, key) = (db.Caller.PersonId, kind.Key);
-        // A page that still shows the former list must not open its accounts.
+        // Discards the user's earlier lists, so that a page which still shows one cannot open its accounts.
         if (kind is IAccountImport)
             db.RemoveRange(
                 await db.ImportParts.Where(part => db.Imports.Any(b => b.Id == part.ImportId && b.PersonId == person && b.Kind == key)).ToListAsync(ct)

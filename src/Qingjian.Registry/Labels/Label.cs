@@ -1,13 +1,13 @@
 namespace Qingjian.Registry.Labels;
 
-/// <summary>智慧标签: a saved condition that sources bear as a label while they meet it. Lists, map and exports choose by its name, as by the tags that people
-/// set by hand; a label may ask for other labels.</summary>
+/// <summary>智慧标签: a saved condition; sources carry the label while they meet it. Lists, the map and exports filter by its name, as by the tags that people set
+/// by hand. A condition may refer to other labels.</summary>
 internal sealed class Label : IInstallationWide, IVersioned
 {
     public required string Id { get; init; }
     public required string Name { get; set; }
 
-    /// <summary>What it is for.</summary>
+    /// <summary>The purpose of the label.</summary>
     public string Note { get; set; } = "";
     public required LabelRule Rule { get; set; }
     public required string MadeBy { get; init; }
@@ -15,7 +15,7 @@ internal sealed class Label : IInstallationWide, IVersioned
     public long Version { get; set; }
 }
 
-/// <summary>The filters of the list of sources, as its address holds them.</summary>
+/// <summary>The filters of the list of sources, as they appear in its URL.</summary>
 internal sealed record LabelRule(
     string? Q = null,
     string? Division = null,
@@ -29,7 +29,7 @@ internal sealed record LabelRule(
     string? List = null
 );
 
-/// <summary>A source that bears a label, and until when it did.</summary>
+/// <summary>A period during which a source carries a label.</summary>
 internal sealed class Labelled
 {
     public required string Id { get; init; }
@@ -39,6 +39,6 @@ internal sealed class Labelled
     /// <summary>First Beijing day.</summary>
     public DateOnly From { get; init; }
 
-    /// <summary>First Beijing day without it; null while it bears it.</summary>
+    /// <summary>First Beijing day without the label; null while the source still carries it.</summary>
     public DateOnly? Until { get; set; }
 }

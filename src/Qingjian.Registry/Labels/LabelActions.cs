@@ -3,13 +3,13 @@ using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Labels;
 
-/// <summary>标签: make, change and remove them, and see how many sources bear each.</summary>
+/// <summary>标签: creates, changes and removes labels, and lists how many sources carry each.</summary>
 internal static class LabelActions
 {
-    /// <summary>More would make the hourly look at all sources long.</summary>
+    /// <summary>More labels would make the hourly check of all sources slow.</summary>
     private const int Max = 200;
 
-    /// <param name="Sources">How many the caller may see that bear it now.</param>
+    /// <param name="Sources">Number of sources visible to the caller that carry the label now.</param>
     internal sealed record Row(string Id, string Name, string Note, LabelRule Rule, int Sources, string MadeBy, DateTimeOffset MadeAt, long Version);
 
     internal sealed record Form([FormField("标签名称", MaxLength = 20)] string Name, [FormField("说明", Optional = true)] string? Note, LabelRule Rule, long Version = 0) : IRequest;
@@ -35,7 +35,7 @@ internal static class LabelActions
         ["madeAt"] = new("建立时间"),
     };
 
-    // Labels say how the bureau looks at its sources; enterprises do not read them.
+    // Labels are the bureau's internal view of its sources; enterprises cannot read them.
     private static IQueryable<Label> Rows(RegistryDb db) => db.Labels.AsNoTracking().Where(_ => db.Caller.EnterpriseId == null);
 
     private static async Task<List<Row>> Dress(List<Label> labels, RegistryDb db, CancellationToken ct)
@@ -80,7 +80,7 @@ internal static class LabelActions
         var audit = new AuditRecord("label.change", "label", label.Id, $"修改标签“{label.Name}”");
         if (before != label.Name)
         {
-            // Conditions ask for a label by its name.
+            // Conditions refer to a label by its name.
             foreach (var other in await db.Labels.Where(l => l.Id != label.Id).ToListAsync(ct))
                 if (other.Rule.Tag?.Split(',', StringSplitOptions.TrimEntries) is { } tags && tags.Contains(before))
                     other.Rule = other.Rule with { Tag = string.Join(',', tags.Select(tag => tag == before ? label.Name : tag)) };

@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Labels;
 
-/// <summary>Every word that sources can be chosen by: tags set by hand and, for the office, labels. The most used stand first.</summary>
+/// <summary>Lists every word that sources can be filtered by: tags set by hand, the most used first, and, for bureau staff, labels.</summary>
 internal static class ListTags
 {
     public static async Task<Ok<List<string>>> Handle(RegistryDb db, CancellationToken ct)

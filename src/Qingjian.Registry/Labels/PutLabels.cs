@@ -8,17 +8,18 @@ internal sealed class PutLabels(RegistryDb db, Divisions divisions, LiveSignals 
 {
     public async Task Run(CancellationToken ct)
     {
-        // Older ones first: a label can only ask for those that were there before it.
+        // Older labels first: a condition can only refer to labels that existed before it.
         foreach (var label in await db.Labels.AsNoTracking().OrderBy(l => l.MadeAt).ToListAsync(ct))
             await Put(label, null, ct);
     }
 
     /// <param name="label">The label.</param>
-    /// <param name="audit">What somebody did to it, committed with what follows; null commits only when a source gained or lost it.</param>
+    /// <param name="audit">The user's action on the label, committed with the resulting changes; null commits only when a source gained or lost the
+    /// label.</param>
     /// <param name="ct">Cancels.</param>
     public async Task Put(Label label, AuditRecord? audit, CancellationToken ct)
     {
-        // A label is the house's: whose post makes it, and how far that reaches, does not matter.
+        // A label is installation-wide: whose post creates it, and how far that post's area reaches, does not matter.
         var meeting = await SourceFilter.Meeting(label.Rule, db, divisions).IgnoreQueryFilters().Select(e => e.Id).ToHashSetAsync(ct);
         var current = db.Labelled.Where(l => l.LabelId == label.Id && l.Until == null);
         var bearing = await current.Select(l => l.EnterpriseId).ToListAsync(ct);

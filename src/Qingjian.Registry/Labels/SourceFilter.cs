@@ -7,14 +7,14 @@ using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Labels;
 
-/// <summary>What the list of sources, the map and labels choose by, besides the common filters.</summary>
+/// <summary>The filters used by the list of sources, the map and labels, besides the common filters.</summary>
 /// <param name="Industry">Section letter or two to four digits: this and all below.</param>
 /// <param name="Medium">water or air: only with an open outlet of this medium.</param>
-/// <param name="Tag">Only with this tag or label; several with commas between, all of which it must bear.</param>
+/// <param name="Tag">Only sources with this tag or label; of several, separated by commas, a source must have all.</param>
 /// <param name="Kind">Only sources of this kind.</param>
 /// <param name="Risk">Only of this level of risk.</param>
-/// <param name="Credit">Only whose last published credit is of this level.</param>
-/// <param name="List">Only who stands on this list today.</param>
+/// <param name="Credit">Only sources whose last published credit rating has this level.</param>
+/// <param name="List">Only sources that are on this list today.</param>
 internal record SourceFilter(
     string? Industry = null,
     Word<Medium>? Medium = null,
@@ -28,7 +28,7 @@ internal record SourceFilter(
     /// <summary>A tab for each state.</summary>
     public static readonly Tabs<Enterprise, EnterpriseState> Tabs = new(e => e.State);
 
-    /// <summary>The sources that the caller may see and that pass.</summary>
+    /// <summary>The sources that the caller may see and that pass the filters.</summary>
     public IQueryable<Enterprise> Of(ListQuery query, RegistryDb db, Divisions divisions)
     {
         var rows = db.Enterprises.AsNoTracking().Where(e => e.MergedInto == null).InDivision(query.Division).WhereEquals(e => e.Kind, Kind);
@@ -46,7 +46,7 @@ internal record SourceFilter(
         }
         if (Industry is { Length: > 0 } industry)
         {
-            // A section is a list of groups of two digits; both ways the index answers.
+            // A section letter expands to its two-digit groups; the index serves both forms of the filter.
             var groups = char.IsAsciiLetter(industry[0]) ? divisions.Industries.GroupsOf(industry) : null;
             rows =
                 groups is not null ? rows.Where(e => groups.Contains(e.Industry.Substring(0, 2)))
@@ -94,7 +94,7 @@ internal record SourceFilter(
             where T : struct, Enum => Word<T>.TryParse(text, null, out var word) ? word : null;
     }
 
-    /// <summary>The latest year of each source that was published.</summary>
+    /// <summary>The latest published credit rating of each source.</summary>
     public static IQueryable<CreditRating> LastRatings(RegistryDb db) =>
         db.Ratings.Where(r =>
             r.PublishedOn != null

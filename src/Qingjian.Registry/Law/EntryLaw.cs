@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Registry.Law;
 
-/// <summary>What files of sources hold today.</summary>
+/// <summary>Provides the table in force today of the entries that a source's file can contain.</summary>
 internal sealed class EntryLaw(IOptions<StorageOptions> storage, TimeProvider clock)
 {
     private readonly LawTable<EntryTable> tables = new(storage.Value, "source-entries");

@@ -26,7 +26,8 @@ internal sealed record EntryTable(IReadOnlyList<EntryOrigin> Origins, IReadOnlyL
             ? null
             : $"{kind.Name}只属于{string.Join('、', kind.For.Select(SourceName))}，该单位登记为{SourceName(source)}；登记有误的，请先更改源的种类。";
 
-    /// <summary>For the kinds that are renewed, each "kind origin better": what <c>origin</c> says does not count beside <c>better</c>.</summary>
+    /// <summary>For the kinds that are renewed, strings "kind origin better": an entry from <c>origin</c> is ignored when there is one from
+    /// <c>better</c>.</summary>
     public IReadOnlyList<string> Outranked =>
         [
             .. from kind in Entries
@@ -44,27 +45,27 @@ internal sealed record EntryOrigin(string Code, string Name);
 /// <param name="HasCreditCode">It must have a 统一社会信用代码, or say that it has none.</param>
 internal sealed record SourceKind(string Code, string Name, bool HasIndustry, bool HasCreditCode)
 {
-    /// <summary>It may have outlets and loggers.</summary>
+    /// <summary>Whether sources of this kind may have outlets and loggers.</summary>
     public bool HasOutlets { get; init; } = true;
 
-    /// <summary>Parts of the file it has; empty for all.</summary>
+    /// <summary>The parts of the file that this kind of source has; empty for all.</summary>
     public IReadOnlyList<string> Groups { get; init; } = [];
 }
 
 /// <summary>A kind of entry: products, boilers, permits.</summary>
 /// <param name="Code">Key in addresses and rows.</param>
 /// <param name="Name">Chinese name.</param>
-/// <param name="Group">Part of the file it stands in.</param>
-/// <param name="Fields">What is asked.</param>
+/// <param name="Group">The part of the file in which the entry appears.</param>
+/// <param name="Fields">The fields of the entry's form.</param>
 internal sealed record EntryKind(string Code, string Name, string Group, IReadOnlyList<EntryField> Fields)
 {
-    /// <summary>Codes of the fields, with blanks between, that tell two of the kind apart.</summary>
+    /// <summary>Space-separated codes of the fields that distinguish two entries of this kind.</summary>
     public string NamedBy { get; init; } = "name";
 
-    /// <summary>A source has one only.</summary>
+    /// <summary>Whether a source has at most one entry of this kind.</summary>
     public bool Single { get; init; }
 
-    /// <summary>Where several origins speak of the same thing, the first of these counts.</summary>
+    /// <summary>Where several origins have an entry on the same subject, the origin listed first here counts.</summary>
     public IReadOnlyList<string> Origins { get; init; } = ["bureau", "enterprise"];
 
     /// <summary>Kinds of source that have it; empty for all.</summary>
@@ -76,10 +77,10 @@ internal sealed record EntryKind(string Code, string Name, string Group, IReadOn
     public string NameOf(IReadOnlyDictionary<string, string> answers) =>
         Single ? Name : string.Join(' ', NamedBy.Split(' ').Select(code => answers.GetValueOrDefault(code, "")).Where(text => text.Length > 0));
 
-    /// <summary>Place of an origin in the order that decides; those not named come last.</summary>
+    /// <summary>Position of an origin in the order of precedence; origins that are not listed come last.</summary>
     public int RankOf(string origin) => Origins.ToList().IndexOf(origin) is >= 0 and var at ? at : int.MaxValue;
 
-    /// <summary>What an edit changes, for the time line: 姓名由甲改为乙、电话已更改. Empty when no answer changed.</summary>
+    /// <summary>What an edit changes, for the history: 姓名由甲改为乙、电话已更改. Empty when no answer changed.</summary>
     public string Changes(IReadOnlyDictionary<string, string> before, IReadOnlyDictionary<string, string> after)
     {
         const int max = 3;
@@ -97,7 +98,7 @@ internal sealed record EntryKind(string Code, string Name, string Group, IReadOn
         return string.Join('、', said.Take(max)) + (said.Count > max ? $"等{said.Count}项" : "");
     }
 
-    /// <summary>The answers as one line, without what is its name.</summary>
+    /// <summary>Formats the answers as one line, without those that make up the entry's name.</summary>
     public string InWords(IReadOnlyDictionary<string, string> answers)
     {
         var name = NamedBy.Split(' ');
@@ -110,9 +111,9 @@ internal sealed record EntryKind(string Code, string Name, string Group, IReadOn
     }
 }
 
-/// <summary>What runs out and must be renewed some days before.</summary>
+/// <summary>The rule for an entry that expires and must be renewed some days beforehand.</summary>
 /// <param name="Field">Field that holds the last day.</param>
-/// <param name="Days">Calendar days before it by which the enterprise must have applied.</param>
+/// <param name="Days">Calendar days before the last day by which the enterprise must have applied.</param>
 /// <param name="Article">Article that says so.</param>
 internal sealed record Renewal(string Field, int Days, string Article);
 
@@ -126,7 +127,7 @@ internal enum EntryFieldType
     Phone,
     Url,
 
-    /// <summary>An environmental service body; who is barred cannot be named.</summary>
+    /// <summary>An environmental service body; a barred body cannot be entered.</summary>
     Agency,
 }
 
@@ -141,12 +142,12 @@ internal sealed record EntryField(string Code, string Name)
     public string? Unit { get; init; }
     public IReadOnlyList<string> Choices { get; init; } = [];
 
-    /// <summary>What a code looks like, as a regular expression over the whole.</summary>
+    /// <summary>The format of a code, as a regular expression that must match the whole value.</summary>
     public string? Pattern { get; init; }
     public string? Hint { get; init; }
     public string? Example { get; init; }
 
-    /// <summary>The answer as it is kept: a number without separators, a day as yyyy-MM-dd, a code in capitals; empty for none.</summary>
+    /// <summary>Parses an answer into its stored form: a number without separators, a day as yyyy-MM-dd, a code in capitals; empty for no answer.</summary>
     public Outcome<string> Read(string? typed)
     {
         var text = Type == EntryFieldType.Long ? typed?.Trim() ?? "" : UserInput.Filled(typed);

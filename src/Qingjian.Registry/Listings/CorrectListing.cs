@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Listings;
 
-/// <summary>A slip in the days of a listing. Those of a yearly list are its year.</summary>
+/// <summary>Corrects an entry mistake in the dates of a listing. The dates of a yearly list are its year.</summary>
 internal static class CorrectListing
 {
     public static Refusal? Days(CorrectionContext<Listing> correction)

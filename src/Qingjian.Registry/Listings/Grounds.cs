@@ -3,10 +3,10 @@ using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Listings;
 
-/// <summary>Asks all rooms what keeps sources off a list.</summary>
+/// <summary>Asks all modules for the grounds that keep sources off a list.</summary>
 internal sealed class Grounds(IEnumerable<IConduct> rooms, RegistryDb db)
 {
-    /// <summary>The code of the list that nobody is on together with this one; null where there is none.</summary>
+    /// <summary>The code of the list that is mutually exclusive with this one; null where there is none.</summary>
     public static string? Opposite(SourceList list) =>
         list.Code switch
         {
@@ -15,7 +15,8 @@ internal sealed class Grounds(IEnumerable<IConduct> rooms, RegistryDb db)
             _ => null,
         };
 
-    /// <summary>Why an enterprise cannot be put on a list today; null when it can. Only the grounds also remove those who are on it.</summary>
+    /// <summary>Returns why an enterprise cannot be put on a list today, or null when it can. Of these reasons, only the list's grounds also remove an
+    /// enterprise that is already listed.</summary>
     public async Task<string?> Barring(SourceList list, string enterprise, CancellationToken ct)
     {
         var grounds = await Against(list, [enterprise], db.Today, ct);
@@ -35,7 +36,7 @@ internal sealed class Grounds(IEnumerable<IConduct> rooms, RegistryDb db)
         return null;
     }
 
-    /// <summary>Each ground of a list with what stands against one enterprise; also those with nothing.</summary>
+    /// <summary>Each ground of a list with the deeds on record against one enterprise, including grounds with no deeds.</summary>
     public async Task<IReadOnlyList<(ListGround Ground, IReadOnlyList<Deed> Deeds)>> Of(
         SourceList list,
         string enterprise,
@@ -54,7 +55,7 @@ internal sealed class Grounds(IEnumerable<IConduct> rooms, RegistryDb db)
         return all;
     }
 
-    /// <summary>The first ground found, in words, by enterprise; who has none is left out.</summary>
+    /// <summary>The first ground found against each enterprise, as text; enterprises with none are left out.</summary>
     public async Task<IReadOnlyDictionary<string, string>> Against(
         SourceList list,
         IReadOnlyCollection<string> enterprises,

@@ -2,14 +2,15 @@ using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Listings;
 
-/// <summary>重点排污单位: on the yearly list, or tagged as such where a bureau keeps no list here. Everybody who asks for key units asks here.</summary>
+/// <summary>重点排污单位: sources on the yearly list, or tagged as such where a bureau maintains no list here. All queries for key units go through this
+/// class.</summary>
 internal static class KeyUnits
 {
-    /// <summary>The tag. Who stands on the list is found by it too.</summary>
+    /// <summary>The tag of key units. Filtering by it also finds the sources on the list.</summary>
     public const string Tag = "重点排污单位";
 
     /// <param name="db">Context of the caller.</param>
-    /// <param name="on">Who was one on that Beijing day; null for those of today.</param>
+    /// <param name="on">The Beijing day for which key units are wanted; null for today.</param>
     public static IQueryable<Enterprise> Of(RegistryDb db, DateOnly? on = null)
     {
         var listed = Listed(db, on);
@@ -18,7 +19,7 @@ internal static class KeyUnits
         );
     }
 
-    /// <summary>Who was one at the end of a year.</summary>
+    /// <summary>The key units at the end of a year.</summary>
     public static IQueryable<Enterprise> Of(RegistryDb db, int year) => Of(db, new DateOnly(year, 12, 31));
 
     /// <summary>The entries of the yearly list alone.</summary>

@@ -3,7 +3,7 @@ using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Listings;
 
-/// <summary>名单: who stands on which list, and who stood.</summary>
+/// <summary>名单: the current and past entries of all lists.</summary>
 internal static class ListListings
 {
     internal sealed record Row(
@@ -35,7 +35,7 @@ internal static class ListListings
     };
 }
 
-/// <summary>Answers other rooms about lists.</summary>
+/// <summary>Answers other modules' queries about lists.</summary>
 internal sealed class ListingQuestions(RegistryDb db, ListLaw law) : IListings
 {
     public async Task<string?> ExemptsFromVisit(string enterpriseId, CancellationToken ct)

@@ -32,12 +32,12 @@ internal sealed class Listing : IStateful<ListingState>, IOfEnterprise, IKeepsHi
     /// <summary>Year of a yearly list; null for the others.</summary>
     public int? Year { get; set; }
 
-    /// <summary>Why it is to be listed; of a yearly list the document that decided it.</summary>
+    /// <summary>Why the source is to be listed; for a yearly list, the document that decided it.</summary>
     [FormField("列入理由", MaxLength = 500)]
     public required string Reason { get; init; }
     public DateTimeOffset ProposedAt { get; init; }
 
-    /// <summary>Who proposed it does not decide on it.</summary>
+    /// <summary>The person who proposed the listing, who may not decide on it.</summary>
     public required string ProposedBy { get; init; }
 
     [FormField("列入日期")]

@@ -4,8 +4,8 @@ using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Listings;
 
-/// <summary>A list that a document has decided: key units for a year, the positive list for a term. Who is on it is listed at once; a source that has no
-/// file yet is a fault. Whoever may only propose a list for a term imports proposals, which the head of enforcement decides in one act.</summary>
+/// <summary>Imports a list that a document has decided: key units for a year, the positive list for a term. Its sources are listed at once; a source that has
+/// no file yet is an error. A user who may only propose a list for a term imports proposals, which the head of enforcement decides in one action.</summary>
 internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law, Grounds grounds, Workflow<Listing> workflow, LiveSignals live) : IImportKind
 {
     private const string Firm = "企业名称",
@@ -27,13 +27,13 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
     public int Order => 60;
     public ModuleDb Db => db;
 
-    // The first is meant where a table names none.
+    // The first list is the default when a table names none.
     private List<SourceList> Lists => [.. law.Now.OrderByDescending(list => list.Yearly)];
 
     public bool IsFor(Caller caller) => caller.May(Duty) || caller.May(Permission.DispatchTasks);
 
-    /// <summary>Who imports a list that the caller may not; null where he may. Whoever is listed for a term is spared visits or watched more closely,
-    /// which the head of enforcement decides.</summary>
+    /// <summary>Returns the posts that import a list if the caller may not; null if the caller may. A source listed for a term is spared visits or watched more
+    /// closely, which the head of enforcement decides.</summary>
     public static string? LeftTo(SourceList list, Caller caller) =>
         caller.May(list.Yearly ? Permission.EditSources : Permission.DispatchTasks) ? null
         : list.Yearly ? "监管科室或者监控中心"
@@ -100,7 +100,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
             cells.Fills(List, list.Name);
             var document = cells.Text(Document);
             var mine = stored[(owner?.Id, list.Code)].ToList();
-            // What was proposed and not listed has no days. Its reason tells it.
+            // A proposal that was never listed has no dates, so it is recognised by its reason.
             if (mine.Exists(each => each.From is null && each.Reason == document && cells.Optional(Year) is null && cells.Optional(From) is null))
                 return Skipped(cells);
             if (document.Length is 0 or > 500)
@@ -153,7 +153,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
 
     private sealed record Term(int? Year, DateOnly From, DateOnly Until);
 
-    // A positive list may have categories of its own, which are none of the key units'.
+    // Only a known category identifies the list: a positive list may have categories of its own, which differ from those of key units.
     private static bool TellsNoList(Cells cells, List<SourceList> lists) =>
         cells.Optional(List) is null
         && cells.Optional(Year) is null
@@ -162,7 +162,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
     private static CheckedRow Skipped(Cells cells) =>
         cells.Close(Same, () => Task.FromResult<AuditRecord?>(null)) is var row && row.IsGood ? row with { Changes = [] } : row;
 
-    // Whoever was removed before his term was over is not listed again by the same document.
+    // A source that was removed before the end of its term is not listed again by the same document.
     private static bool Holds(Listing stored, SourceList list, string category, Term term) =>
         stored.State != ListingState.Refused
         && (list.CategoryOf(stored.Category) ?? "") == category
@@ -209,7 +209,7 @@ internal sealed class ListingImport(RegistryDb db, ISources sources, ListLaw law
         return new(null, from, until);
     }
 
-    // Without a term they are proposals.
+    // Without a term the listings are added as proposals.
     private Task<AuditRecord?> Take(SourceEnterprise owner, SourceList list, List<string> categories, Term? term, string document)
     {
         var over = term?.Until < db.Today;

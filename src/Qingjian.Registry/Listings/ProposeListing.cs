@@ -2,13 +2,13 @@ using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Listings;
 
-/// <summary>提出列入名单. What keeps a source off the list is said at once, not when somebody decides.</summary>
+/// <summary>提出列入名单. A ground that bars the source from the list is reported at once, not only when somebody decides.</summary>
 internal static class ProposeListing
 {
     /// <param name="EnterpriseId">Source.</param>
     /// <param name="List">Code of the list.</param>
     /// <param name="Category">One of the list's categories, where it has any.</param>
-    /// <param name="Reason">Why.</param>
+    /// <param name="Reason">Why the source should be listed.</param>
     internal sealed record Request(string EnterpriseId, string List, string? Category, [FormField<Listing>] string Reason);
 
     internal sealed record Made(string Id);

@@ -14,7 +14,7 @@ internal sealed class RemoveListing : EntityAction<Listing, ReasonRequest>
 /// <summary>自动移出: the time is over, or a condition no longer holds.</summary>
 internal sealed class ExpelListing : EntityAction<Listing, ExpelListing.Why>
 {
-    /// <param name="Reason">In words.</param>
+    /// <param name="Reason">The reason for the removal, as text.</param>
     internal sealed record Why(string Reason);
 
     public override Task<Refusal?> Execute(Listing entity, Why request, UnitOfWork work)

@@ -3,12 +3,12 @@ using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Listings;
 
-/// <summary>What whoever decides on an entry of a list has to know: each ground that keeps sources off it, and what stands against this one.</summary>
+/// <summary>Shows the reviewer of a listing each ground that bars sources from the list, with the deeds on record against this source.</summary>
 internal static class ShowGrounds
 {
     /// <param name="Name">Chinese name of the ground.</param>
-    /// <param name="Days">How far back it counts.</param>
-    /// <param name="Deeds">On record; none speaks for the source.</param>
+    /// <param name="Days">How many days back the ground is looked for.</param>
+    /// <param name="Deeds">The deeds on record; an empty list is in the source's favour.</param>
     internal sealed record View(string Name, int Days, IReadOnlyList<Deed> Deeds);
 
     public static async Task<Outcome<List<View>>> Handle([ById<RegistryDb>] Listings.Listing listing, RegistryDb db, ListLaw law, Grounds grounds, CancellationToken ct) => (List<View>)(law.Find(listing.List) is { } list

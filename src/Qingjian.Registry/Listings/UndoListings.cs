@@ -3,7 +3,8 @@ using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Listings;
 
-/// <summary>Two duties import lists, each its own. A list is taken back by the duty that may import it, proposals by either.</summary>
+/// <summary>Two permissions import lists, each its own lists. Undoing a list needs the permission that may import it; proposals can be undone with
+/// either.</summary>
 internal sealed class UndoListings(RegistryDb db, ListLaw law) : UndoRule
 {
     public override string Table => "registry_listing";

@@ -2,16 +2,16 @@ using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Listings;
 
-/// <summary>Removes sources whose time on a list is over, whose conditions no longer hold, or who stand on it twice since two files were merged.</summary>
+/// <summary>Removes sources whose term on a list is over, whose conditions no longer hold, or that are listed twice because two files were merged.</summary>
 [Job("污染源名单到期移出")]
 internal sealed class WatchListings(RegistryDb db, ListLaw law, Grounds grounds, Workflow<Listing> workflow) : IRecurringJob
 {
-    /// <summary>Why whoever was on a list for all its time left it.</summary>
+    /// <summary>The removal reason of a source whose term on a list ran out.</summary>
     internal const string TimeOver = "期限届满";
 
     public Task Run(CancellationToken ct) => Look(db.Listings, ct);
 
-    /// <summary>Looks at some entries at once.</summary>
+    /// <summary>Checks the given entries immediately and removes those that no longer qualify.</summary>
     public async Task Look(IQueryable<Listing> entries, CancellationToken ct)
     {
         var today = db.Today;

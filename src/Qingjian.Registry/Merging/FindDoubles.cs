@@ -3,16 +3,16 @@ using Qingjian.Registry.Places;
 
 namespace Qingjian.Registry.Merging;
 
-/// <summary>疑似重复: files whose names differ only in their legal form, that stand on the same spot with half a name in common, or that
-/// name the same permit. The plants of one company are no doubles.</summary>
+/// <summary>疑似重复: finds files whose names differ only in their legal form, that have the same location and the same start of the name, or that name the same
+/// permit. The plants of one company are not duplicates.</summary>
 internal static class FindDoubles
 {
     internal sealed record One(string Id, string Name, string? CreditCode, string DivisionName, int Outlets);
 
-    /// <param name="Why">What they have in common.</param>
+    /// <param name="Why">What the sources have in common.</param>
     internal sealed record Double(string Why, IReadOnlyList<One> Sources);
 
-    /// <summary>Registered sources of a county whose names differ from one at most in their legal form.</summary>
+    /// <summary>Registered sources of a county whose names differ from the given name at most in their legal form.</summary>
     public static async Task<Ok<List<One>>> Alike(string name, string? division, RegistryDb db, Divisions divisions, CancellationToken ct)
     {
         var core = FirmName.Core(name);
@@ -50,7 +50,7 @@ internal static class FindDoubles
         var named = all.GroupBy(e => (FirmName.Core(e.Name), e.Division[..6]))
             .Where(same => same.Count() > 1)
             .Select(same => ("名称只差组织形式", same.ToList()));
-        // About eleven metres.
+        // Four decimal places of a degree are about eleven metres.
         var placed = all.Where(e => e is { Longitude: not null, Latitude: not null })
             .GroupBy(e => (e.Longitude!.Value.RoundTo(4), e.Latitude!.Value.RoundTo(4), FirmName.Core(e.Name)[..Math.Min(4, FirmName.Core(e.Name).Length)]))
             .Where(same => same.Count() > 1)
@@ -68,7 +68,7 @@ internal static class FindDoubles
                 .Take(200)
                 .Select(pair => new Double(
                     pair.Item1,
-                    // The fuller file first: the others are offered to go into it.
+                    // The most complete file comes first: the others are offered for merging into it.
                     [
                         .. pair
                             .Item2.OrderByDescending(e => (e.Outlets, e.CreditCode is not null))

@@ -5,13 +5,13 @@ using Qingjian.Registry.Stations;
 
 namespace Qingjian.Registry.Merging;
 
-/// <summary>合并: two files of one enterprise become one. Everything of the doubled file goes over, in all rooms and in one commit; the empty file stays,
-/// closed, and names the one that took its place.</summary>
+/// <summary>合并: two files of one enterprise become one. Everything in the duplicate file is moved, in all modules and in one commit; the empty file stays,
+/// closed, and names the file that replaced it.</summary>
 internal static class MergeSources
 {
     /// <param name="IntoId">The file that stays.</param>
-    /// <param name="Reason">How it is known that they are one.</param>
-    /// <param name="SamePlant">They are one plant, although the same company has a permit for each.</param>
+    /// <param name="Reason">How it is known that both files are of one enterprise.</param>
+    /// <param name="SamePlant">Confirms that both files are of one plant, although the same company has a permit for each.</param>
     internal sealed record Request(string IntoId, [FormField("合并理由", MaxLength = 500)] string Reason, bool SamePlant = false);
 
     [Signals("sources")]
@@ -36,7 +36,7 @@ internal static class MergeSources
             return Refusal.OfField("merge-third", "intoId", "合并后会与同一信用代码的另一个厂区重复，请先核对各厂区的名称、地址和排污许可证编号。");
         await Parts(doubled, kept, db, ct);
         (doubled.State, doubled.MergedInto, doubled.CreditCode) = (EnterpriseState.Closed, kept.Id, null);
-        // Labels are put anew by their conditions.
+        // Labels are not handed over: their conditions assign them again.
         await db.HandOver(
             id,
             kept.Id,
@@ -45,7 +45,7 @@ internal static class MergeSources
         );
         await Years(id, kept, db, ct);
         await move.Run(doubled.Division, kept, ct);
-        // A plant stands once: the doubled file lets go of its code first.
+        // A plant may be registered only once, so the duplicate file gives up its credit code first.
         if (creditCode is not null)
             await db.Enterprises.Where(e => e.Id == id).ExecuteUpdateAsync(set => set.SetProperty(e => e.CreditCode, (string?)null), ct);
         (kept.CreditCode, kept.CreditCodeUnknown) = (creditCode, creditCode is null && kept.CreditCodeUnknown);
@@ -56,7 +56,7 @@ internal static class MergeSources
         return null;
     }
 
-    // What only the doubled file knows is not lost with it.
+    // Copies to the surviving file the values that only the duplicate has.
     private static void FillGaps(Enterprise doubled, Enterprise kept)
     {
         kept.AlsoFoundBy += $" {doubled.SearchText}";
@@ -67,17 +67,18 @@ internal static class MergeSources
         kept.LegalRepresentative = Or(kept.LegalRepresentative, doubled.LegalRepresentative);
         kept.Note = Or(kept.Note, doubled.Note);
         kept.Tags = [.. kept.Tags.Union(doubled.Tags)];
-        // One person's name does not get another's telephone.
+        // The contact's name and telephone are copied together, so that a name never gets another person's number.
         if (kept.ContactPhone.Length == 0 && (kept.ContactName.Length == 0 || kept.ContactName == doubled.ContactName))
             (kept.ContactName, kept.ContactPhone) = (doubled.ContactName, doubled.ContactPhone);
-        // A coordinate was checked against the border of its own county.
+        // A coordinate was checked against the border of its own county, so it is copied only within that county.
         if (kept.Longitude is null && doubled.Longitude is not null && kept.Division[..6] == doubled.Division[..6])
             (kept.Longitude, kept.Latitude, kept.Datum) = (doubled.Longitude, doubled.Latitude, doubled.Datum);
 
         static string Or(string own, string other) => own.Length > 0 ? own : other;
     }
 
-    // Kept rows go over by the context, so that both files can be read as they stood before. Where both say the same thing, the file that stays is right.
+    // Rows that keep a history are moved through the context, so that both files can be read as they stood before. Where both files have the same entry, the
+    // surviving file wins.
     private static async Task Parts(Enterprise doubled, Enterprise kept, RegistryDb db, CancellationToken ct)
     {
         foreach (var outlet in await db.Outlets.Where(o => o.EnterpriseId == doubled.Id).ToListAsync(ct))
@@ -103,7 +104,7 @@ internal static class MergeSources
                 db.Remove(entry);
                 continue;
             }
-            // Two boilers of one code are two boilers until somebody says otherwise.
+            // Two different entries with one name, such as two boilers with one code, are both kept until somebody corrects them.
             while (!said.TryAdd((entry.Kind, entry.Name, entry.Origin), entry.Answers))
                 entry.Name += "（并入）";
             entry.Division = kept.Division;
@@ -111,7 +112,7 @@ internal static class MergeSources
         }
     }
 
-    // One rating a year, and one day for each item of a yearly report: those of the file that stays are right.
+    // Moves ratings and disclosures. There is one rating a year and one day for each item of a yearly report; on a conflict the surviving file wins.
     private static async Task Years(string doubled, Enterprise kept, RegistryDb db, CancellationToken ct)
     {
         await db

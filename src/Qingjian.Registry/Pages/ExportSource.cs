@@ -3,7 +3,7 @@ using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Registry.Pages;
 
-/// <summary>导出档案: as a document to go on writing in, or as PDF to print.</summary>
+/// <summary>导出档案: exports the file of a source as an editable document, or as a PDF for printing.</summary>
 internal static class ExportSource
 {
     private const string Word = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
@@ -19,7 +19,7 @@ internal static class ExportSource
     }
 
     /// <param name="id">Source.</param>
-    /// <param name="on">A past Beijing day: the file as the house knew it when that day ended.</param>
+    /// <param name="on">A past Beijing day: the file as it was stored when that day ended.</param>
     private static async Task<Outcome<FileContentHttpResult>> Docx(
         string id,
         DateOnly? on,
@@ -37,7 +37,7 @@ internal static class ExportSource
     }
 
     /// <param name="id">Source.</param>
-    /// <param name="on">A past Beijing day: the file as the house knew it when that day ended.</param>
+    /// <param name="on">A past Beijing day: the file as it was stored when that day ended.</param>
     private static async Task<Outcome<FileContentHttpResult>> Pdf(
         string id,
         DateOnly? on,

@@ -5,10 +5,11 @@ using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Pages;
 
-/// <summary>信息待补全: sources of which a paper would lack something. The export has the headings of the import, so it can be filled in and sent back.</summary>
+/// <summary>信息待补全: sources that lack details which a paper needs. The export has the headings of the import, so it can be filled in and imported
+/// again.</summary>
 internal static class ListIncomplete
 {
-    /// <param name="CodeUnknown">It has no code in the registry, and nobody has said that it has none.</param>
+    /// <param name="CodeUnknown">The source has no credit code in the registry, and nobody has confirmed that it has none.</param>
     /// <param name="Lacks">What is missing, Chinese.</param>
     internal sealed record Row(
         string Id,
@@ -26,7 +27,7 @@ internal static class ListIncomplete
         IReadOnlyList<string> Lacks
     )
     {
-        /// <summary>What a sealed inspection record has of it, for whoever may complete the file.</summary>
+        /// <summary>The missing details as a sealed inspection record gives them, offered to users who may complete the file.</summary>
         public CompleteFromRecords.Offer? Recorded { get; init; }
     }
 

@@ -83,7 +83,7 @@ internal static class ListSources
 
     public static void Map(RouteGroupBuilder sources) => Definition.Map<Filter>(sources);
 
-    // Today's sources stay a query; those of a past day are in memory.
+    // Today's sources are returned as a database query; those of a past day are loaded into memory.
     private static async Task<IEnumerable<Enterprise>> Found(
         ListQuery query,
         Filter filter,
@@ -92,7 +92,7 @@ internal static class ListSources
         PastSources past,
         CancellationToken ct
     ) =>
-        // Whoever only reports on sources asks by name and county: any other filter would answer what the rows leave out.
+        // A user who may only report on sources can filter only by name and county: any other filter would reveal what the rows hide.
         !db.Caller.May(Permission.ReadSources) ? new Filter().Of(query, db, divisions).AsEnumerable()
         : filter.On is { } day ? await past.Of(query, filter, day, ct)
         : filter.Of(query, db, divisions).AsEnumerable();
@@ -180,7 +180,7 @@ internal static class ListSources
         ];
     }
 
-    /// <summary>Labels of a source; whoever stands on the list of key units is one without the tag.</summary>
+    /// <summary>The labels of a source, plus the key unit tag if it is on the list of key units but lacks that tag.</summary>
     internal static IEnumerable<string> Borne(Enterprise e, IEnumerable<string> labels, IReadOnlySet<string?> keyUnits) =>
         keyUnits.Contains(e.Id) && !e.Tags.Contains(KeyUnits.Tag) ? labels.Append(KeyUnits.Tag) : labels;
 

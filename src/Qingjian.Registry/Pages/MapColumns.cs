@@ -5,20 +5,21 @@ using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Pages;
 
-/// <summary>The sources of <see cref="MapSources"/> in columns, and of many thousand only some by name: what 一张图 reads, be it of a whole province.</summary>
+/// <summary>The sources of <see cref="MapSources"/> as columns, with names for only some when there are many thousand. 一张图 reads this, even for a whole
+/// province.</summary>
 internal static class MapColumns
 {
     private const int Max = 300_000;
 
-    /// <summary>Up to so many sources all are named; of more, in each group as many as the list beside the map shows.</summary>
+    /// <summary>Up to the first number of sources, all names are sent; above it, each group sends as many names as the list beside the map shows.</summary>
     private const int AllNamed = 5_000,
         Listed = 300;
 
-    /// <summary>The sources that stand alike, those without a coordinate last. The same index in each column is the same source.</summary>
-    /// <param name="Names">In their order. Of more than 5,000 sources only the first 300 of each group, unless a box is asked about.</param>
-    /// <param name="Divisions">Of those that are named: indexes into the names of divisions.</param>
+    /// <summary>The sources in the same condition, those without a coordinate last. The same index in each column is the same source.</summary>
+    /// <param name="Names">In the order of the ids. With more than 5,000 sources, only the first 300 of each group, unless the request gives a box.</param>
+    /// <param name="Divisions">For each named source, an index into the names of divisions.</param>
     /// <param name="Longitudes">Millionths of a degree, CGCS2000; ends where the sources without a coordinate begin.</param>
-    /// <param name="Latitudes">Likewise.</param>
+    /// <param name="Latitudes">In the same form as the longitudes.</param>
     internal sealed record Alike(
         string Condition,
         [property: ToneWord] string ConditionTone,
@@ -30,8 +31,8 @@ internal static class MapColumns
     );
 
     /// <param name="Groups">Gravest first.</param>
-    /// <param name="DivisionNames">Of the divisions that these sources lie in.</param>
-    /// <param name="Region">Division whose borders belong under the points.</param>
+    /// <param name="DivisionNames">Names of the divisions that these sources are in.</param>
+    /// <param name="Region">Division whose borders are drawn under the points.</param>
     internal sealed record View(IReadOnlyList<Alike> Groups, IReadOnlyList<string> DivisionNames, string Region);
 
     private sealed record Row(string Id, string Name, double? Longitude, double? Latitude, string Division, EnterpriseState State, string Kind)
@@ -60,7 +61,7 @@ internal static class MapColumns
                 return Refusal.Of("box-unreadable", "范围看不懂。请依次写西、南、东、北四个经纬度，用逗号隔开。");
             sources = sources.Where(e => e.Latitude >= south && e.Latitude <= north && e.Longitude >= west && e.Longitude <= east);
         }
-        // In no order: the store would sort whole rows, or jump through its table for each name.
+        // The query is unordered: the database would otherwise sort whole rows, or look up a table row for each name.
         var found = await sources
             .Select(e => new Row(e.Id, e.Name, e.Longitude, e.Latitude, e.Division, e.State, e.Kind))
             .AsAsyncEnumerable()

@@ -2,12 +2,12 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Pages;
 
-/// <summary>图层: what other rooms have at the sources, put where it was seen or where its source lies.</summary>
+/// <summary>图层: other modules' entities at the sources, each placed where it was seen or where its source lies.</summary>
 internal static class MapLayers
 {
     internal sealed record Mark(string? EnterpriseId, double Longitude, double Latitude, string Title, string Kind, string State, Tone Tone, string Path);
 
-    /// <param name="WithoutPlace">Open things with no coordinate, neither their own nor that of a source.</param>
+    /// <param name="WithoutPlace">Open entities with no coordinate, neither their own nor that of a source.</param>
     internal sealed record Layer(IReadOnlyList<Mark> Marks, int WithoutPlace);
 
     public static void Map(RouteGroupBuilder sources) => sources.MapGet("/map/layers/{key}", Handle).Requires(Permission.FindSources).WithSummary("地图的一个图层");
@@ -39,7 +39,7 @@ internal static class MapLayers
         foreach (var mark in marks)
         {
             var source = mark.EnterpriseId is { } id ? sources.GetValueOrDefault(id) : null;
-            // What lies in another county than the one asked about is not without a place.
+            // A mark outside the requested area is skipped, not counted as lacking a place.
             if (mark.At is { } own ? !own.Division.StartsWith(area, StringComparison.Ordinal) : mark.EnterpriseId is not null && source is null)
                 continue;
             if ((mark.At?.Longitude ?? source?.Longitude, mark.At?.Latitude ?? source?.Latitude) is ({ } east, { } north))

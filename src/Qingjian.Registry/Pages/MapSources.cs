@@ -4,7 +4,7 @@ using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Pages;
 
-/// <summary>一张图: every source with a coordinate, and how it stands.</summary>
+/// <summary>一张图: every source with a coordinate, and its condition.</summary>
 internal static class MapSources
 {
     private const int Max = 100_000;
@@ -34,7 +34,7 @@ internal static class MapSources
 
     /// <param name="Spots">Gravest first.</param>
     /// <param name="WithoutPlace">Sources that match and have no coordinate.</param>
-    /// <param name="Region">Division whose borders belong under the points.</param>
+    /// <param name="Region">Division whose borders are drawn under the points.</param>
     /// <param name="Others">Those without a coordinate, gravest first.</param>
     internal sealed record MapView(IReadOnlyList<Spot> Spots, int WithoutPlace, string Region, IReadOnlyList<Unplaced> Others);
 
@@ -49,7 +49,7 @@ internal static class MapSources
         CancellationToken ct
     )
     {
-        // Only what is shown: whole rows of a province take ten times as long.
+        // Selects only the columns shown: loading whole rows for a province takes ten times as long.
         var found = await filter
             .Of(query, db, divisions)
             .OrderBy(e => e.Name)
@@ -98,13 +98,13 @@ internal static class MapSources
         return TypedResults.Ok(new MapView(spots, others.Count, Region(query, db.Caller, found.Select(e => e.Division)), others));
     }
 
-    /// <summary>The division whose borders belong under sources of these divisions.</summary>
+    /// <summary>The division whose borders are drawn under sources of these divisions.</summary>
     public static string Region(ListQuery query, Caller caller, IEnumerable<string> divisions) =>
         query.Division is { Length: > 0 } asked ? asked
         : caller.Division.Length > 0 ? caller.Division.PadRight(6, '0')
         : Common(divisions);
 
-    // A caller of all areas sees the smallest region that holds what is shown.
+    // The smallest region that contains the sources shown, for a caller with access to all areas.
     private static string Common(IEnumerable<string> divisions)
     {
         var codes = divisions.Select(d => d[..6]).Distinct().ToList();

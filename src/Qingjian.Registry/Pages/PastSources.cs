@@ -9,20 +9,20 @@ using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Pages;
 
-/// <summary>企业列表 as it stood when a past Beijing day ended, with the same filters. A former state is kept as a whole row, so all is chosen here and not by the
-/// database.</summary>
+/// <summary>企业列表 as it stood when a past Beijing day ended, with the same filters. A former state is stored as a whole row, so the filters run in memory, not
+/// in the database.</summary>
 internal sealed class PastSources(RegistryDb db, EntryLaw law, Divisions divisions)
 {
     private Func<Enterprise, ListSources.Row>? show;
 
-    /// <summary>The row of a source that <see cref="Of"/> has found in this request, with what it had on that day.</summary>
+    /// <summary>The row of a source that <see cref="Of"/> has found in this request, with its values on that day.</summary>
     public ListSources.Row Show(Enterprise source) => show!(source);
 
-    /// <summary>The sources that passed on that day, of all states.</summary>
+    /// <summary>The sources that matched the filters on that day, in any state.</summary>
     public async Task<IReadOnlyList<Enterprise>> Of(ListQuery query, SourceFilter filter, DateOnly day, CancellationToken ct)
     {
         var moment = BeijingTime.EndOf(day);
-        // Labels are the bureau's own.
+        // Only bureau staff see labels.
         var office = db.Caller.EnterpriseId is null;
         var outlets = (await db.AsOf(db.Outlets, null, moment, ct)).Where(o => !o.Closed).ToLookup(o => o.EnterpriseId);
         var loggers = (
@@ -38,7 +38,7 @@ internal sealed class PastSources(RegistryDb db, EntryLaw law, Divisions divisio
                 .Join(db.Labels, l => l.LabelId, label => label.Id, (l, label) => new { l.EnterpriseId, label.Name })
                 .ToListAsync(ct)
         ).ToLookup(l => l.EnterpriseId, l => l.Name);
-        // Of risk only the present level is kept, with the moment since when it has been so.
+        // Only the current risk level is stored, with the moment from which it has applied.
         var risks = await db.Risks.Where(r => r.Since <= moment).ToDictionaryAsync(r => r.Id, r => (RiskLevel?)r.Level, ct);
         var credits = (
             await db

@@ -5,7 +5,7 @@ using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Pages;
 
-/// <summary>企业档案: the enterprise with its outlets, monitors and duties.</summary>
+/// <summary>企业档案: the enterprise with its outlets, monitors and monitoring obligations.</summary>
 internal static class ShowSource
 {
     [StableSchema("Source")]
@@ -50,8 +50,8 @@ internal static class ShowSource
     [StableSchema("RelatedSource")]
     internal sealed record Sister(string Id, string Name, string? PermitNo, string DivisionName);
 
-    /// <param name="Id">Its entry on the list.</param>
-    /// <param name="ExemptsFromVisit">Without a clue it is not visited.</param>
+    /// <param name="Id">Id of the source's entry on the list.</param>
+    /// <param name="ExemptsFromVisit">Whether the source is exempt from visits unless there is a clue.</param>
     [StableSchema("SourceListing")]
     internal sealed record OnList(string Id, string Name, DateOnly? Until, bool ExemptsFromVisit);
 
@@ -142,7 +142,7 @@ internal static class ShowSource
     }
 
     /// <param name="id">Source.</param>
-    /// <param name="on">A past Beijing day: the file as the house knew it when that day ended, with the limits that held on it.</param>
+    /// <param name="on">A past Beijing day: the file as it was stored when that day ended, with the limits that applied on that day.</param>
     internal static async Task<Outcome<View>> Handle(
         string id,
         DateOnly? on,
@@ -276,7 +276,7 @@ internal static class ShowSource
         return db.Caller.May(Permission.ReadSources) ? view : ToReportOn(view, Conditions.Of(e.State, e.Kind, kinds.Now));
     }
 
-    // What stands on its gate and on the signs of its outlets.
+    // Reduces the view, for a user who may only report on sources, to what is public on the enterprise's gate and on the signs of its outlets.
     private static View ToReportOn(View view, SourceCondition registered) =>
         view with
         {
@@ -295,7 +295,7 @@ internal static class ShowSource
             Lacks = [],
         };
 
-    // Personal data are masked inside the office too; who looks says why, and the trail keeps it.
+    // Personal data are masked inside the office too; the viewer gives a reason, which the audit log records.
     private static async Task<Outcome<Contact>> Unmask(string id, Asking request, RegistryDb db, CancellationToken ct)
     {
         if (await db.Enterprises.AsNoTracking().SingleOrDefaultAsync(e => e.Id == id, ct) is not { } e)

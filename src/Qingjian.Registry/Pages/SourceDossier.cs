@@ -58,7 +58,7 @@ internal sealed class SourceDossier(
         );
     }
 
-    // What nobody entered takes no room: a plot has neither code nor permit.
+    // Empty values are left out: a plot, for example, has neither a credit code nor a permit.
     private DataTable Facts(ShowSource.View file)
     {
         (string Name, string Value)[] facts =

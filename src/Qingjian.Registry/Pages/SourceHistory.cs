@@ -5,7 +5,7 @@ using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Pages;
 
-/// <summary>企业的经过: changes of the record with what every other room knows of the enterprise, latest first.</summary>
+/// <summary>企业的经过: the changes to the enterprise's file together with its events from every other module, latest first.</summary>
 internal static class SourceHistory
 {
     private const int MaxOfARoom = 100,
@@ -20,7 +20,7 @@ internal static class SourceHistory
     }
 
     /// <param name="id">Source.</param>
-    /// <param name="on">A past Beijing day: nothing that came after it.</param>
+    /// <param name="on">A past Beijing day; later events are left out.</param>
     internal static async Task<Outcome<List<SourceHappening>>> Handle(
         string id,
         DateOnly? on,
@@ -56,7 +56,7 @@ internal static class SourceHistory
         return lines.OrderByDescending(line => line.At).Take(Max).ToList();
     }
 
-    /// <summary>未办结: what waits for somebody, today or at the end of a past day.</summary>
+    /// <summary>未办结: the matters that are waiting for somebody, today or at the end of a past day.</summary>
     private static async Task<Outcome<IReadOnlyList<OpenMatter>>> Open(
         string id,
         DateOnly? on,
@@ -101,7 +101,7 @@ internal static class SourceHistory
                 null
             ))
             .ToList();
-        // Enterprises that came in one piece with others have no act of their own.
+        // Enterprises that were entered in one batch with others have no audit record of their own.
         if (rows.All(r => r.Kind is not ("source.register" or "source.import")) && rows.Count < MaxOfARoom)
             lines.Add(new($"{id}-made", "档案", enterprise.CreatedAt, $"建立{enterprise.Name}的档案", null, null, null, null));
         return lines;

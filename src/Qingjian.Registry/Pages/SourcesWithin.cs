@@ -8,10 +8,10 @@ namespace Qingjian.Registry.Pages;
 /// <summary>范围查询: which sources lie in a ring or an area of the map, the nearest first.</summary>
 internal static class SourcesWithin
 {
-    /// <param name="Metres">From the centre of the ring, or of the area.</param>
-    /// <param name="Direction">Of the source, seen from there.</param>
-    /// <param name="Upstream">Nearest of its outlets upstream of the centre; null when no river was asked about.</param>
-    /// <param name="UpwindHours">In how many of the hours asked about the wind came from there; null when no wind was asked about.</param>
+    /// <param name="Metres">Distance from the centre of the ring or of the area.</param>
+    /// <param name="Direction">Direction of the source from the centre.</param>
+    /// <param name="Upstream">The source's nearest outlet upstream of the centre; null without the river filter.</param>
+    /// <param name="UpwindHours">In how many of the given hours the wind came from the source; null without the wind filter.</param>
     internal sealed record Row(
         string Id,
         string Name,
@@ -30,12 +30,12 @@ internal static class SourcesWithin
     );
 
     /// <param name="Within">The part of the map, see <see cref="Reach"/>.</param>
-    /// <param name="Condition">Only sources that stand like this, e.g. 超标; several with commas between.</param>
+    /// <param name="Condition">Only sources in this condition, e.g. 超标; several are separated by commas.</param>
     /// <param name="Wind">Only sources that the wind came from, see <see cref="Places.Wind"/>.</param>
     /// <param name="River">Only sources that discharge upstream of the centre, no farther along the water than the ring is wide.</param>
     internal sealed record Asked(string? Within = null, string? Condition = null, string? Wind = null, bool River = false)
     {
-        /// <summary>False when the wind cannot be read; null when none was asked about.</summary>
+        /// <summary>Returns false when the wind cannot be parsed; the wind is null when the request gives none.</summary>
         internal bool HasWind(out Wind? wind)
         {
             wind = string.IsNullOrEmpty(Wind) ? null : Places.Wind.Read(Wind);
@@ -136,11 +136,11 @@ internal static class SourcesWithin
         if (asked.River)
         {
             var rivers = await RiverNetwork.Read(db, ct);
-            // Where no water is near, nobody lies upstream; the map says why.
+            // Where no river is near, no source is upstream; the map explains why.
             upstream = Upstream.Above(reach, rivers).Try(out var above, out _)
                 ? await Upstream.Of(above, rivers, db, ct)
                 : new Dictionary<string, (Upstream.Mouth, Coordinates)>();
-            // The works may lie farther off than their outlet.
+            // A plant may be farther away than its outlet, so it is selected by id rather than by coordinate.
             List<string> ids = [.. upstream.Keys];
             wanted = wanted.Where(e => ids.Contains(e.Id));
         }

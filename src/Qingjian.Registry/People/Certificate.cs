@@ -15,7 +15,7 @@ internal sealed class Certificate : IVersioned, IKeepsHistory
     [FormField("发证机关", MaxLength = 100, Optional = true, Picker = Picker.Unit)]
     public required string Issuer { get; set; }
 
-    /// <summary>Division in which it holds.</summary>
+    /// <summary>Division in which the certificate is valid.</summary>
     public required string Area { get; set; }
     public DateOnly ValidFrom { get; set; }
 
@@ -28,7 +28,7 @@ internal sealed class Certificate : IVersioned, IKeepsHistory
     string IKeepsHistory.FileId => PersonId;
     public long Version { get; set; }
 
-    /// <summary>State on a Beijing day; within <paramref name="warningDays"/> of its end it is expiring, and still holds.</summary>
+    /// <summary>State on a Beijing day; within <paramref name="warningDays"/> of its end the certificate is expiring, but still valid.</summary>
     public CertificateState StateOn(DateOnly day, int warningDays)
     {
         if (RevokedOn is { } revoked && day >= revoked)

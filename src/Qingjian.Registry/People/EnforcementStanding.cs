@@ -2,10 +2,10 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People;
 
-/// <summary>行政处罚法 第四十二条: enforcement is by persons with the qualification. Without a certificate that holds there is no enforcement.</summary>
+/// <summary>行政处罚法 第四十二条: only qualified persons may enforce the law. A person without a valid certificate cannot act as an officer.</summary>
 internal static class EnforcementStanding
 {
-    /// <summary>Pure: person, organisation, certificates, Beijing day and division in, an officer or a reason out.</summary>
+    /// <summary>A pure function that returns the person as an officer for a Beijing day and a division, or the reason why the person cannot act.</summary>
     public static Outcome<Officer> Decide(
         Person person,
         Organisation organisation,

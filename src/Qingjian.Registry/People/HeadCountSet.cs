@@ -3,8 +3,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People;
 
-/// <summary>Officers with their days on post among the days that are asked; today where none are. A day counts while he has not left and a certificate of
-/// his holds and has not lapsed for want of training, and he is not lent out.</summary>
+/// <summary>Officers with their days on post in the requested period, which defaults to today. A day counts if the officer has not left, is not lent out, and
+/// has a valid certificate that has not lapsed for lack of training.</summary>
 internal sealed class HeadCountSet(RegistryDb db, IWorkplaces workplaces, IAssignmentBars bars) : IDataset
 {
     private sealed record Row(string Title, string Path, string Division, Member Unit, int Days, int Asked) : CountedRow(Title, Path, Division, null);
@@ -29,7 +29,7 @@ internal sealed class HeadCountSet(RegistryDb db, IWorkplaces workplaces, IAssig
         var today = db.Today;
         var last = slice.To < today ? slice.To.Value : today;
         var first = slice.From ?? last;
-        // The register lacks those who left before it was opened, and before its first certificate it knows of nobody.
+        // The register lacks people who left before it was opened and has no data before its first certificate, so the period starts no earlier.
         var oldest = await db.Certificates.IgnoreQueryFilters().MinAsync(c => (DateOnly?)c.ValidFrom, ct);
         first = new[] { first, await db.FirstDay(ct) ?? today, oldest ?? first }.Max();
         var units = await workplaces.OfPeople(ct);

@@ -2,22 +2,24 @@ using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Registry.People;
 
-/// <summary>What goes with entering or correcting a person's last day. The day itself ends his posts: see <see cref="SignInDb.HeldOn"/>.</summary>
+/// <summary>The side effects of entering or correcting a person's last day. The day itself ends the person's posts: see
+/// <see cref="SignInDb.HeldOn"/>.</summary>
 internal static class LastDay
 {
-    /// <summary>What the day does, for whoever enters it.</summary>
+    /// <summary>Describes the effect of the last day to the user who enters it.</summary>
     public static string Effect(DateOnly day, DateOnly today) =>
         (day < today ? "此人从现在起不能登录" : $"{BeijingTime.InChinese(day)}之后此人不能登录")
         + "，岗位、会话和令牌随之失效，未办完的事会提醒其负责人。手机里没有传回的记录请先传回或者导出。日期填错了，改正后岗位即恢复。";
 
-    /// <summary>Before a last day that has passed is changed: the posts come back, but not the sessions and tokens that had ended with them.</summary>
+    /// <summary>Deletes the person's sessions and tokens before a past last day is changed: the posts come back, but the sessions and tokens that ended with
+    /// them must not.</summary>
     public static async Task ForgetSessions(string personId, SignInDb db, CancellationToken ct)
     {
         if (await RemoveSessions(personId, db, ct) is { } audit)
             await db.Commit(audit, ct);
     }
 
-    /// <summary>The same for a caller who commits; null when there are none.</summary>
+    /// <summary>Removes the person's sessions without committing. Returns the audit record to commit, or null when there are no sessions.</summary>
     public static async Task<AuditRecord?> RemoveSessions(string personId, SignInDb db, CancellationToken ct)
     {
         var ended = await db.Sessions.Where(session => db.Accounts.Any(a => a.Id == session.AccountId && a.PersonId == personId)).ToListAsync(ct);

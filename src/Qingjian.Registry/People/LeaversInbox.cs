@@ -4,13 +4,13 @@ using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Registry.People;
 
-/// <summary>Lays before the heads what still waits for somebody who has left, is about to, is away, or can no longer sign in; and before the security
+/// <summary>Shows heads the work that still waits for somebody who has left, is about to leave, is away or can no longer sign in. Shows the security
 /// administrator the accounts of those who have left.</summary>
 internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSource
 {
     private const string Kind = "交接";
 
-    // What a person owes as a learner or an examinee is nobody else's to take over.
+    // A person's tasks as a learner or an examinee cannot be handed over.
     private static readonly string[] Personal = ["/sittings/", "/scene-runs/"];
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
@@ -70,7 +70,7 @@ internal sealed class LeaversInbox(RegistryDb db, SignInDb signIn) : IInboxSourc
             select new InboxItem(Kind, turn.Id, $"{turn.Kind} {turn.Title}", $"另行安排人员（{who}）", turn.Step, turn.Since, handOverBy, "待交接", turn.Path),
         ];
 
-        // What is due after his return can wait for him.
+        // Work that is due after an absent person's return needs no handover.
         string? Missing(Person person, DateTimeOffset? due) =>
             !away.TryGetValue(person.Id, out var last) ? Said(person, today)
             : due <= BeijingTime.EndOf(last) ? $"{person.Name}到{BeijingTime.InChinese(last)}不在岗"

@@ -6,7 +6,7 @@ namespace Qingjian.Registry.People;
 /// <summary>执法人员名录 with the state of each certificate.</summary>
 internal static class ListPeople
 {
-    /// <summary>A person and the certificate that counts today: the one that holds longest, else the last one.</summary>
+    /// <summary>A person and the certificate that counts today: the valid one that runs longest, otherwise the latest one.</summary>
     internal sealed record Row(
         string Id,
         string Name,
@@ -83,7 +83,7 @@ internal static class ListPeople
         return shown.ToPage(query, counts);
     }
 
-    // An agency has hundreds of people, not millions: the state of a certificate is worked out here, by the same rule that dispatch asks.
+    // An agency has only hundreds of people, so certificate states are calculated in memory, by the same rule that dispatch uses.
     private static async Task<List<Row>> Rows(
         ListQuery query,
         Filter filter,
@@ -161,7 +161,7 @@ internal static class CertificateWords
 {
     public static string Key(CertificateState state) => char.ToLowerInvariant(state.ToString()[0]) + state.ToString()[1..];
 
-    /// <summary>A certificate that would hold has lapsed while its holder is overdue for post training.</summary>
+    /// <summary>An otherwise valid certificate counts as lapsed while its holder is overdue for post training.</summary>
     public static string Shown(string key, bool untrained) => untrained && key is ("valid" or "expiring") ? "lapsed" : key;
 
     public static string Of(string key) =>

@@ -3,7 +3,7 @@ using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Registry.People;
 
-/// <summary>Reads the rows of some officers once, and answers for any of some days from them.</summary>
+/// <summary>Loads the records of the given officers once, and answers from them what hinders an officer on any of the given days.</summary>
 internal sealed class OfficerDays(RegistryDb db, SignInDb signIn, IDivisions divisions, IAssignmentBars bars) : IOfficerDays
 {
     public async Task<Func<string, string, DateOnly, Hindrance?>> Of(

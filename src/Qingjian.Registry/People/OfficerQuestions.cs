@@ -3,7 +3,7 @@ using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Registry.People;
 
-/// <summary>Answers other rooms about people.</summary>
+/// <summary>Answers other modules' queries about people.</summary>
 internal sealed class OfficerQuestions(RegistryDb db, SignInDb signIn, IDivisions divisions, IAssignmentBars bars, IOptions<RegistryOptions> options)
     : IOfficers
 {
@@ -44,12 +44,12 @@ internal sealed class OfficerQuestions(RegistryDb db, SignInDb signIn, IDivision
         return unfit;
     }
 
-    // Everybody on post that day, by name, with what he may do in the division.
+    // Everybody on post that day, ordered by name, each as an officer for the division or with the reason why not.
     private async Task<List<(Person Person, Outcome<Officer> Standing)>> Standing(string division, DateTimeOffset instant, CancellationToken ct)
     {
         var day = BeijingTime.DayOf(instant);
         var away = await Seen(db.Absences, division).Where(a => a.From <= day && a.Until >= day).Select(a => a.PersonId).ToHashSetAsync(ct);
-        // Nobody would see a task that went to him.
+        // A person whose accounts are all disabled would never see an assigned task.
         var locked = await signIn
             .Accounts.Where(a => a.Disabled && !signIn.Accounts.Any(other => other.PersonId == a.PersonId && !other.Disabled))
             .Select(a => a.PersonId)
@@ -101,11 +101,11 @@ internal sealed class OfficerQuestions(RegistryDb db, SignInDb signIn, IDivision
     public Task<string?> PhoneOf(string personId, CancellationToken ct) =>
         db.People.IgnoreQueryFilters().Where(p => p.Id == personId).Select(p => p.Phone).SingleOrDefaultAsync<string?>(ct);
 
-    // Whoever may act in a division may ask who of the county's and of the upper agencies may enforce there.
+    // Lifts the area filter for a caller whose area includes the division, so that officers of the county and of the higher agencies are all found.
     private IQueryable<T> Seen<T>(IQueryable<T> rows, string division)
         where T : class => (division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? rows.IgnoreQueryFilters() : rows).AsNoTracking();
 
-    // Organisations stand in papers and on public pages: which bureau covers a place is no secret of an area.
+    // Ignores the area filter: organisations appear in papers and on public pages, so which bureau covers a place is not secret.
     public async Task<OrganisationCard?> Organisation(string organisationId, CancellationToken ct) =>
         await db.Organisations.IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(o => o.Id == organisationId, ct) is { } found ? Card(found) : null;
 

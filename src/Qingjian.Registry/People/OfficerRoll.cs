@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People;
 
-/// <summary>持证: whoever would be let enforce, by the same rule that lets him, unless he is lent out or overdue for post training.</summary>
+/// <summary>持证: the people who may enforce, by the same rule that permits enforcement, except those who are lent out or overdue for post training.</summary>
 internal sealed class OfficerRoll(RegistryDb db, IDivisions divisions, IAssignmentBars bars, IOptions<RegistryOptions> options) : IOfficerRoll
 {
     public async Task<IReadOnlyList<Officer>> On(DateOnly day, CancellationToken ct)

@@ -21,10 +21,10 @@ internal sealed class Organisation : IDivisionScoped, IVersioned
     /// <summary>Government that decides on applications for review (复议机关), e.g. 演示市人民政府; null when not registered.</summary>
     public string? ReviewBody { get; set; }
 
-    /// <summary>Court for suits against it and for enforcement; null when not registered.</summary>
+    /// <summary>Court for suits against the organisation and for enforcement; null when not registered.</summary>
     public string? Court { get; set; }
 
-    /// <summary>Bank that takes its fines; null when not registered.</summary>
+    /// <summary>Bank that receives the organisation's fines; null when not registered.</summary>
     public string? Bank { get; set; }
 
     public bool Closed { get; set; }

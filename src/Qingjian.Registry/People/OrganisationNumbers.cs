@@ -3,11 +3,11 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People;
 
-/// <summary>今年已用的文号: where the series of a bureau or branch go on, which began its year without this program.</summary>
+/// <summary>今年已用的文号: the numbers from which the series of a bureau or branch continue, when it began the year without this program.</summary>
 internal static class OrganisationNumbers
 {
-    /// <param name="Checked">Somebody has said where they go on.</param>
-    /// <param name="Unmatched">Numbers that were brought in and belong to none of these series: the highest of each 代字.</param>
+    /// <param name="Checked">Whether somebody has confirmed where the series continue.</param>
+    /// <param name="Unmatched">Imported numbers that belong to none of these series: the highest of each 代字.</param>
     internal sealed record Answer(int Year, bool Checked, IReadOnlyList<SeriesState> Series, IReadOnlyList<string> Unmatched);
 
     internal sealed record Request(IReadOnlyList<SeriesEntry> Series);

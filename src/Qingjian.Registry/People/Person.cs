@@ -15,7 +15,7 @@ internal sealed class Person : IDivisionScoped, IVersioned, IKeepsHistory
     [FormField("姓名", MaxLength = 50)]
     public required string Name { get; set; }
 
-    /// <summary>Pinyin initials of the name, lower case. They follow the name by themselves.</summary>
+    /// <summary>Pinyin initials of the name, in lower case, derived from the name automatically.</summary>
     [JsonIgnore]
     public string Initials
     {
@@ -32,7 +32,7 @@ internal sealed class Person : IDivisionScoped, IVersioned, IKeepsHistory
     /// <summary>Whether he may give legal reviews; null where nobody registered it.</summary>
     public LegalStanding? LegalStanding { get; set; }
 
-    /// <summary>Number of his certificate, or what shows his earlier work.</summary>
+    /// <summary>Number of the person's certificate, or evidence of earlier work.</summary>
     [FormField("证书编号或者从业证明", MaxLength = 100, Optional = true)]
     public string? LegalProof { get; set; }
 

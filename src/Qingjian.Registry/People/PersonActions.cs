@@ -20,7 +20,7 @@ internal static class PersonActions
         [FormField("法制审核资格", Optional = true, Hint = "从事处罚决定法制审核的人员登记（行政处罚法第五十八条）。")]
         public LegalStanding? LegalStanding { get; init; }
 
-        /// <summary>Number of the certificate, or what shows the earlier work.</summary>
+        /// <summary>Number of the certificate, or evidence of earlier work.</summary>
         [FormField<Person>(Optional = true)]
         public string? LegalProof { get; init; }
     }
@@ -124,7 +124,7 @@ internal static class PersonActions
         return null;
     }
 
-    // Time lines and papers name him as his account does.
+    // Copies the person's name to the accounts, because histories and papers take the name from the account.
     private static async Task RenameAccounts(Person person, SignInDb db, CancellationToken ct)
     {
         foreach (var account in await db.Accounts.Where(a => a.PersonId == person.Id && a.DisplayName != person.Name).ToListAsync(ct))
@@ -134,7 +134,7 @@ internal static class PersonActions
         }
     }
 
-    // What a change is told by; not the telephone, which is shown for a purpose only.
+    // The fields whose changes the audit record describes. The telephone is left out, because it is shown only for a stated purpose.
     private static async Task<(string Name, string Value)[]> Facts(Person person, RegistryDb db, CancellationToken ct) =>
         [
             ("姓名", person.Name),

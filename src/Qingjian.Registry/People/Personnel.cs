@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People;
 
-/// <summary>Tells the room of staff who works where.</summary>
+/// <summary>Tells the Staff module who works where.</summary>
 internal sealed class Personnel(RegistryDb db) : IPersonnel
 {
     private DateOnly Today => db.Today;

@@ -2,13 +2,13 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People;
 
-/// <summary>The organisations that a place usually has and that are not registered yet, under the names that they usually bear. Nothing is stored: a person
-/// corrects and registers them.</summary>
+/// <summary>Proposes the organisations that a place usually has and that are not registered yet, under their usual names. Nothing is stored: a person corrects
+/// and registers them.</summary>
 internal static class ProposeOrganisations
 {
-    /// <param name="DocumentPrefix">Of the bureau; empty for the others.</param>
-    /// <param name="ReviewBody">Of the bureau: the government of its level, and for the branch of a city also that of its seat (行政复议法 art 24); null for
-    /// the others.</param>
+    /// <param name="DocumentPrefix">The bureau's prefix of document numbers; empty for other organisations.</param>
+    /// <param name="ReviewBody">For a bureau, the government of its level, and for the branch of a city also the government of its seat (行政复议法 art 24); null
+    /// for other organisations.</param>
     internal sealed record Proposal(
         OrganisationKind Kind,
         string Name,

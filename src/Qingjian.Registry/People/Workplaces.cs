@@ -2,7 +2,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People;
 
-/// <summary>Reads once a request. Beyond the caller's area too: officers of the city handle cases of a county.</summary>
+/// <summary>Loads people's workplaces once per request, including those outside the caller's area, because officers of the city handle cases of a
+/// county.</summary>
 internal sealed class Workplaces(RegistryDb db) : IWorkplaces
 {
     private Dictionary<string, Workplace>? known;

@@ -18,7 +18,7 @@ internal sealed class Area
     public double East { get; }
     public double North { get; }
 
-    /// <summary>Even-odd over all rings: holes and parts fall out of it by themselves.</summary>
+    /// <summary>Applies the even-odd rule over all rings, which handles holes and separate parts without special cases.</summary>
     public bool Holds(Coordinates at)
     {
         if (at.Longitude < West || at.Longitude > East || at.Latitude < South || at.Latitude > North)
@@ -32,6 +32,6 @@ internal sealed class Area
         return inside;
     }
 
-    // Of the Mercator projection.
+    // Converts a latitude to the northing of the Mercator projection.
     private static double Northing(double latitude) => Math.Asinh(Math.Tan(latitude * Math.PI / 180));
 }

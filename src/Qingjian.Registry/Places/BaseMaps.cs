@@ -2,12 +2,12 @@ using Qingjian.Platform.Core.Settings;
 
 namespace Qingjian.Registry.Places;
 
-/// <summary>底图: the tile services of the bureau's own settings, handed on to the pages.</summary>
+/// <summary>底图: passes the tile services in the bureau's settings on to the pages.</summary>
 internal static class BaseMaps
 {
-    /// <param name="Number">In the address of its tiles.</param>
+    /// <param name="Number">The map's index, used in the addresses of its tiles.</param>
     /// <param name="HasNames">A second layer with names lies over the first.</param>
-    /// <param name="Edition">Changes with the settings; in the address of a tile it keeps browsers from showing those of the map before.</param>
+    /// <param name="Edition">Changes with the settings. It is part of a tile's address, so browsers do not show cached tiles of the previous map.</param>
     internal sealed record View(int Number, string Name, string Attribution, string Projection, int FirstLevel, int LastLevel, bool HasNames, long Edition);
 
     public static void Map(IEndpointRouteBuilder app)
@@ -38,8 +38,8 @@ internal static class BaseMaps
     /// <param name="row">TileRow.</param>
     /// <param name="column">TileCol.</param>
     /// <param name="options">The settings.</param>
-    /// <param name="tiles">Fetches.</param>
-    /// <param name="http">The answer may be kept for a day.</param>
+    /// <param name="tiles">Fetches the tile.</param>
+    /// <param name="http">Receives the header that lets the browser cache the tile for a day.</param>
     /// <param name="ct">Cancels.</param>
     [NoReadLimit]
     private static async Task<Outcome<FileContentHttpResult>> Tile(

@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Places;
 
-/// <summary>How a coordinate lies to its division.</summary>
+/// <summary>The position of a coordinate relative to its division.</summary>
 internal enum BorderVerdict
 {
     /// <summary>Within the county's (or the division's own) border.</summary>
@@ -22,25 +22,25 @@ internal enum BorderVerdict
     NotChecked,
 }
 
-/// <summary>The shipped borders (docs/reference/data-origins.md) with those that the bureau loaded laid over them: for pictures and for looking up
-/// counties, not for legal limits.</summary>
+/// <summary>The shipped borders (docs/reference/data-origins.md), overridden by those that the bureau loaded. They serve for pictures and for looking up
+/// counties, not as legal limits.</summary>
 internal sealed class Borders
 {
-    // The shipped source states no datum: offsets up to some 500 m, and small cities have only 40 to 100 points a county. Loaded borders are thinned.
+    // The shipped source states no datum, so offsets reach some 500 m, and small cities have only 40 to 100 points a county. Loaded borders are simplified.
     private const double Doubt = 1_000;
 
     /// <param name="Feature">As GeoJSON.</param>
     /// <param name="Rank">Where regions overlap, a place belongs to the one of the highest rank.</param>
     private sealed record Region(string Code, string Parent, int Rank, string Feature, double[][][] Rings, Area Area);
 
-    /// <param name="Drawn">Features by the code of the division above theirs.</param>
+    /// <param name="Drawn">Features by the code of their parent division.</param>
     private sealed record Table(Dictionary<string, Region> ByCode, ILookup<string, string> Drawn);
 
     private const int ZoneRank = 3;
     private static readonly List<Region> Shipped = ReadShipped();
     private volatile Table table = new(Shipped.ToDictionary(r => r.Code), Shipped.ToLookup(r => r.Parent, r => r.Feature));
 
-    /// <summary>Puts the bureau's own borders, by the codes of their divisions, in the place of those that were laid before.</summary>
+    /// <summary>Replaces the bureau's own borders with the given ones, keyed by division code.</summary>
     public void Lay(Dictionary<string, List<double[][][]>> own, Divisions divisions)
     {
         var byCode = Shipped.ToDictionary(r => r.Code);
@@ -102,7 +102,8 @@ internal sealed class Borders
     /// <summary>The rings of a division's own border; none where it has none.</summary>
     public IReadOnlyList<double[][]> RingsOf(string code) => table.ByCode.GetValueOrDefault(code)?.Rings ?? [];
 
-    /// <summary>Features of the divisions below <paramref name="code"/>, after its own where none or only development zones are loaded.</summary>
+    /// <summary>Features of the divisions below <paramref name="code"/>, preceded by the division's own feature where none or only development zones are loaded
+    /// below it.</summary>
     public IEnumerable<string> Features(string code)
     {
         var (byCode, drawn) = table;
@@ -111,11 +112,11 @@ internal sealed class Borders
         return own is not null && onlyZones ? drawn[code].Prepend(own.Feature) : drawn[code];
     }
 
-    /// <summary>The same as one collection; null when nothing is loaded.</summary>
+    /// <summary>The features below a division as one GeoJSON collection; null when nothing is loaded.</summary>
     public string? GeoJson(string code) =>
         string.Join(',', Features(code)) is { Length: > 0 } features ? $$"""{"type":"FeatureCollection","features":[{{features}}]}""" : null;
 
-    /// <summary>Where a CGCS2000 coordinate lies to a division (6 to 12 digits).</summary>
+    /// <summary>The position of a CGCS2000 coordinate relative to a division (6 to 12 digits).</summary>
     public BorderVerdict Check(Coordinates at, string division)
     {
         if (division.Length < 6)
@@ -155,7 +156,7 @@ internal sealed class Borders
 
     private static double Distance(double[][] ring, Coordinates at)
     {
-        // Flat metres around the point are good enough for one kilometre.
+        // A flat projection in metres around the point is accurate enough for one kilometre.
         var (kx, ky) = (111_320 * Math.Cos(at.Latitude * Math.PI / 180), 110_540.0);
         var best = double.MaxValue;
         for (var i = 1; i < ring.Length; i++)

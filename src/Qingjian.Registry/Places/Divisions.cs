@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Places;
 /// <summary>The shipped tables of divisions (2023) and industries (GB/T 4754-2017), read once, and the bureau's development zones.</summary>
 internal sealed class Divisions : IDivisions
 {
-    // The same for every house of a process; what a house calls otherwise is laid over it.
+    // Shared by every installation in a process; an installation's own names override these.
     private static readonly Dictionary<string, Division> Shipped = ShippedTable
         .Rows("divisions.csv")
         .ToDictionary(r => r[0], r => new Division(r[0], r[1], r[2].Length == 0 ? null : r[2], r[3]));
@@ -42,7 +42,7 @@ internal sealed class Divisions : IDivisions
 
     public Division? Find(string code) => renamed.GetValueOrDefault(code) ?? Shipped.GetValueOrDefault(code) ?? zones.GetValueOrDefault(code).Zone;
 
-    /// <summary>Puts the development zones in the place of those that were laid before. A removed one is found by its code alone.</summary>
+    /// <summary>Replaces the development zones with the given ones. A removed zone can still be found by its code, but is not listed.</summary>
     public void Lay(IEnumerable<(Division Zone, bool Removed)> all) =>
         zones = all.Where(one => !Shipped.ContainsKey(one.Zone.Code)).ToDictionary(one => one.Zone.Code);
 
@@ -60,7 +60,7 @@ internal sealed class Divisions : IDivisions
     public IEnumerable<Division> NeedingBorders(string code) =>
         this.Counties(code).Where(county => !IsListedZone(county) || borders.Has(county.Code)).Union(this.Within(code).Where(one => IsZone(one.Code)));
 
-    // The statistics number development zones from 71 to 80. They lie within counties, and maps of divisions leave them out.
+    // The statistical codes 71 to 80 are development zones. They lie within counties, and maps of divisions leave them out.
     private bool IsListedZone(Division one) => one is { Level: "county", Code: [.., '7', > '0'] or [.., '8', '0'] } && !IsZone(one.Code);
 
     /// <summary>The bureau's development zones, but for those that were removed.</summary>
@@ -82,7 +82,7 @@ internal sealed class Divisions : IDivisions
             : text;
     }
 
-    /// <summary>A code without the noughts by which the statistics make it twelve digits long.</summary>
+    /// <summary>Removes the trailing zeros that pad a statistical code to twelve digits.</summary>
     public static string Shortest(string digits)
     {
         while (digits.Length > 6 && digits.EndsWith("000", StringComparison.Ordinal))

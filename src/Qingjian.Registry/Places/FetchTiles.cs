@@ -3,8 +3,8 @@ using Microsoft.Extensions.Caching.Memory;
 
 namespace Qingjian.Registry.Places;
 
-/// <summary>Fetches tiles of base maps, so that the key stays here and pages load nothing from outside. Tiles are cached, because a key has a daily quota.
-/// A layer that keeps failing is left alone for a while, so that nobody waits for it; the other layers go on.</summary>
+/// <summary>Fetches tiles of base maps, so that the key stays on the server and pages load nothing from outside. Tiles are cached, because a key has a daily
+/// quota. A layer that keeps failing is paused for a while, so that nobody waits for it; the other layers continue.</summary>
 internal sealed class FetchTiles : IDisposable
 {
     private const int FailuresInRow = 5;
@@ -22,7 +22,7 @@ internal sealed class FetchTiles : IDisposable
     private readonly MemoryCache cache;
     private readonly ConcurrentDictionary<string, Lazy<Task<Tile>>> underWay = new();
 
-    // By address and key, so that new settings are tried at once.
+    // Failure state by address and key, so that new settings are tried at once.
     private readonly ConcurrentDictionary<(string Address, string Key), Layer> layers = new();
 
     public FetchTiles(IOptions<MapOptions> options, TimeProvider clock, ILogger<FetchTiles> log)
@@ -35,7 +35,7 @@ internal sealed class FetchTiles : IDisposable
         {
             // Redirects could carry the key elsewhere.
             (handler.AllowAutoRedirect, handler.PooledConnectionLifetime) = (false, TimeSpan.FromMinutes(5));
-            // 天地图 takes an agent with "Mozilla" in its name for a browser, and then refuses a key for servers.
+            // 天地图 treats a user agent containing "Mozilla" as a browser, and then refuses a server key.
             return new(handler)
             {
                 DefaultRequestHeaders = { { "User-Agent", "Qingjian" } },
@@ -45,7 +45,7 @@ internal sealed class FetchTiles : IDisposable
         }
     }
 
-    /// <summary>A picture, or its absence: none there, or a service that refuses or does not answer.</summary>
+    /// <summary>The result of a fetch: a picture, no tile at that position, or a failure because the service refused or did not respond.</summary>
     internal sealed record Tile(byte[]? Picture, string Type, bool Failed)
     {
         public static readonly Tile None = new(null, "", false) { Why = "地图服务有答复，但没有这一张。请核对地址、投影和级别。" };
@@ -80,7 +80,7 @@ internal sealed class FetchTiles : IDisposable
         return tile.Failed && cached is not null ? cached.Tile : tile;
     }
 
-    /// <summary>Asks the service itself, whether it is left alone or not.</summary>
+    /// <summary>Requests a tile directly from the service, ignoring the cache and any pause.</summary>
     public Task<Tile> Now(BaseMapOptions map, string address, int level, int column, int row, CancellationToken ct) =>
         Ask(map, new(Filled(map, address, level, column, row)), ct);
 

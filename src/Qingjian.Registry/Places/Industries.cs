@@ -10,7 +10,7 @@ internal sealed class Industries
 {
     private static readonly string[] Vague = ["制造", "加工", "生产", "制品", "其他", "服务", "行业", "企业", "造业"];
 
-    // Words of offices that the names of their classes do not contain. They are only suggested.
+    // Everyday words used in offices that do not appear in the names of their classes. They only produce suggestions.
     private static readonly (string Words, string Codes)[] Everyday =
     [
         ("汽修 修车 4s店 4S店", "8111"),
@@ -62,10 +62,10 @@ internal sealed class Industries
     public string[] GroupsOf(string letter) =>
         [.. All.Where(i => i.Level == "大类" && string.Equals(i.Section, letter, StringComparison.OrdinalIgnoreCase)).Select(i => i.Code)];
 
-    /// <summary>The classes of a name, lowest level first; one name may stand for a class and the only one below it.</summary>
+    /// <summary>The classes with a name, lowest level first; a class and its only subclass may share a name.</summary>
     public IReadOnlyList<Industry> Named(string typed) => [.. byName[Key(typed)]];
 
-    /// <summary>The classes that an everyday word may mean, first those that offices mean by it, then those whose names share most of it.</summary>
+    /// <summary>The classes that an everyday word may mean: first those listed for the word, then those whose names overlap it most.</summary>
     public IReadOnlyList<Industry> Resembling(string typed, int max)
     {
         var word = Key(typed);

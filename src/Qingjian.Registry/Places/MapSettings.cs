@@ -22,7 +22,7 @@ internal static class MapSettings
 
     /// <param name="Maps">Names of the maps in force.</param>
     /// <param name="Service">Null unless the kind is own and the page may change it.</param>
-    /// <param name="Faults">For each map whose last tile did not come, its name and the reason.</param>
+    /// <param name="Faults">The name and the reason for each map whose last tile request failed.</param>
     internal sealed record View(
         SettingState State,
         BaseMapKind Kind,
@@ -33,12 +33,12 @@ internal static class MapSettings
         IReadOnlyList<string> Faults
     );
 
-    /// <param name="Address">Of a tile, with {z}, {x}, {y} and perhaps {key}.</param>
-    /// <param name="Names">The same for a layer of names; empty for none.</param>
+    /// <param name="Address">The address template of a tile, with {z}, {x}, {y} and perhaps {key}.</param>
+    /// <param name="Names">The address template for a layer of place names; empty for none.</param>
     internal sealed record OwnService(string Name, string Address, string Names, string Projection, int FirstLevel, int LastLevel, int LevelShift);
 
-    /// <param name="Key">Empty keeps the stored one while the address stays.</param>
-    /// <param name="Untried">Stores it although the service gives no tile now.</param>
+    /// <param name="Key">Empty keeps the stored key, provided the address is unchanged.</param>
+    /// <param name="Untried">Saves the settings even if the service returns no tile now.</param>
     internal sealed record Choice(
         long Version,
         BaseMapKind Kind,
@@ -48,7 +48,7 @@ internal static class MapSettings
         bool Untried = false
     );
 
-    /// <param name="Picture">One tile, as a data address.</param>
+    /// <param name="Picture">One tile, as a data URL.</param>
     internal sealed record Tried(string Picture);
 
     public static void Map(IEndpointRouteBuilder app)
@@ -105,7 +105,7 @@ internal static class MapSettings
         if (maps.Count > 0 && !choice.Untried && !(await FirstTile(maps[0], tiles, ct)).Try(out _, out why))
             return why;
         var change = new SettingChange(choice.Version, Said(maps));
-        // All of it is encrypted: people paste addresses with the key inside.
+        // Every property is encrypted, because people paste addresses that contain the key.
         foreach (var (at, map) in maps.Index())
         foreach (var property in typeof(BaseMapOptions).GetProperties())
             change.Secrets[$"Map:Base:{at}:{property.Name}"] = FormattableString.Invariant($"{property.GetValue(map)}");

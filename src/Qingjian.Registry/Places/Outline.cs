@@ -7,11 +7,11 @@ using Coordinates = Qingjian.Vocabulary.Coordinates;
 
 namespace Qingjian.Registry.Places;
 
-/// <summary>Areas between the geometries of map files and the form in which they are stored and sent: polygons, each of its outer ring and its holes,
-/// as in GeoJSON.</summary>
+/// <summary>Converts areas between the geometries of map files and the form in which they are stored and sent: polygons, each with its outer ring and its
+/// holes, as in GeoJSON.</summary>
 internal static class Outline
 {
-    /// <summary>Of one stored border.</summary>
+    /// <summary>The most corners in one stored border.</summary>
     public const int MaxCorners = 20_000;
 
     /// <summary>The polygons of a geometry in CGCS2000; empty where it has none.</summary>
@@ -36,7 +36,7 @@ internal static class Outline
         LinearRing Ring(double[][] corners) => make.CreateLinearRing([.. corners.Select(corner => new Coordinate(corner[0], corner[1]))]);
     }
 
-    /// <summary>Whether numbers that came from outside are closed rings.</summary>
+    /// <summary>Whether coordinates received from outside form closed rings.</summary>
     public static bool IsClosed(IReadOnlyList<double[][][]> polygons) =>
         polygons.Count > 0
         && polygons.All(rings =>
@@ -44,7 +44,7 @@ internal static class Outline
             && rings.All(ring => ring is { Length: >= 4 } && ring.All(corner => corner is { Length: 2 }) && ring[0].SequenceEqual(ring[^1]))
         );
 
-    /// <summary>Rounded to about a decimetre.</summary>
+    /// <summary>The polygons of an area, with corners rounded to about a decimetre.</summary>
     public static List<double[][][]> Polygons(Geometry area) =>
         [
             .. PolygonExtracter
@@ -59,7 +59,7 @@ internal static class Outline
 
     public static double[][] Corners(Geometry line) => [.. line.Coordinates.Select(corner => new[] { corner.X.RoundTo(6), corner.Y.RoundTo(6) })];
 
-    /// <summary>Corners as a cell has them: 110.1 33.8, 110.2 33.7.</summary>
+    /// <summary>Formats corners for a spreadsheet cell: 110.1 33.8, 110.2 33.7.</summary>
     public static string Text(IEnumerable<double[]> corners) =>
         string.Join(", ", corners.Select(corner => string.Create(CultureInfo.InvariantCulture, $"{corner[0]} {corner[1]}")));
 
@@ -72,7 +72,7 @@ internal static class Outline
     /// <summary>A valid area of no more corners than asked for, unless that would move its border by more than about a kilometre.</summary>
     public static Geometry Thinned(Geometry area, int corners)
     {
-        // Mending takes long for a surveyed border of 100,000 corners, so it comes after the thinning.
+        // Repairing is slow for a surveyed border of 100,000 corners, so it comes after the simplification.
         var thin = area;
         for (var degrees = 0.00002; thin.NumPoints > corners && degrees < 0.011; degrees *= 2)
             thin = new DouglasPeuckerSimplifier(thin) { DistanceTolerance = degrees, EnsureValidTopology = false }.GetResultGeometry();

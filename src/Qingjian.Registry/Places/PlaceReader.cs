@@ -2,8 +2,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Places;
 
-/// <summary>Reads a division as people write it: by its code, or by names from any level down, each in full, short or as it was before. Each name has to lie
-/// in the one before it, so that a namesake in another city is never taken.</summary>
+/// <summary>Parses a division as people write it: by its code, or by names from any level down, each in its full, short or former form. Each name must lie
+/// within the previous one, so that a namesake in another city is never chosen.</summary>
 internal sealed partial class PlaceReader(Divisions divisions, IEnumerable<(string Name, Division Division)> listed, IEnumerable<Division> towns)
 {
     private const int LongestName = 20,
@@ -20,12 +20,12 @@ internal sealed partial class PlaceReader(Divisions divisions, IEnumerable<(stri
         /// <summary>Shortened, but with its ending: 延边州.</summary>
         Shortened,
 
-        /// <summary>Without its ending, so that it may as well begin the name of a street.</summary>
+        /// <summary>The name without its ending, which could also be the start of a street name.</summary>
         Bare,
     }
 
     /// <param name="End">Where in the text its last name ends.</param>
-    /// <param name="Cost">The less, the more exactly it was written.</param>
+    /// <param name="Cost">The lower the cost, the more exactly the name was written.</param>
     private sealed record Match(Division Division, int End, int Cost, Form Form);
 
     private readonly ILookup<string, (Division Division, Form Form)> names = listed
@@ -93,12 +93,12 @@ internal sealed partial class PlaceReader(Divisions divisions, IEnumerable<(stri
 
     private PlaceReading Outside(Division division) => new([], $"{divisions.NameOf(division.Code)}不在您的管辖范围内。") { Elsewhere = division };
 
-    // Every way to read the text from a place in it as names, one within the other.
+    // Every way to read the text, from a given position, as a chain of names each within the previous one.
     private IEnumerable<Match> Paths(string text, int at, Division? above, int cost, int depth)
     {
         if (above is not null && text.AsSpan(at).StartsWith("市辖区") && text.Length > at + 3)
             at += 3;
-        // A division holds itself: 北京市北京市朝阳区 is how a form with three lists writes it.
+        // A division counts as containing itself: a form with three drop-down lists writes 北京市北京市朝阳区.
         var found = Listed(text, at).Where(match => above is null || (DivisionPaths.Holds(above.Code, match.Division.Code) && depth < 5));
         if (above is { Level: "city" or "county" } && at < text.Length)
             found = found.Concat(Towns(text, at, above));
@@ -134,7 +134,7 @@ internal sealed partial class PlaceReader(Divisions divisions, IEnumerable<(stri
         yield return (name, own == division.Name ? Form.Full : Form.Former);
         var town = division.Level == "township";
         if (!town && name.IndexOf("自治", StringComparison.Ordinal) is > 1 and var self)
-            // Where the name of the place ends and those of its peoples begin is not told.
+            // In an autonomous division's name nothing marks where the place name ends and the names of its peoples begin, so several lengths are tried.
             foreach (var stem in Enumerable.Range(2, Math.Min(self - 1, 5)).Select(length => name[..length]))
             {
                 yield return (stem, Form.Bare);
@@ -157,7 +157,7 @@ internal sealed partial class PlaceReader(Divisions divisions, IEnumerable<(stri
         }
     }
 
-    // The caller's area, what lies in it, and what it lies in.
+    // Whether a division is the caller's area, lies in it, or contains it.
     private static bool IsMine(Division division, string scope) =>
         division.Code.StartsWith(scope, StringComparison.Ordinal) || DivisionPaths.Holds(division.Code, scope.PadRight(6, '0'));
 

@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Places;
 
-/// <summary>范围: the part of the map that somebody asks about. In an address it is a ring, <c>110.12,33.85,5</c> (longitude, latitude, kilometres), or
-/// the corners of an area drawn by hand, <c>110.1,33.8;110.2,33.8;110.2,33.9</c>.</summary>
+/// <summary>范围: the part of the map that a query covers. In a URL it is a ring, <c>110.12,33.85,5</c> (longitude, latitude, kilometres), or the corners of an
+/// area drawn by hand, <c>110.1,33.8;110.2,33.8;110.2,33.9</c>.</summary>
 internal sealed class Reach
 {
     private const double WidestRing = 100;
@@ -34,14 +34,14 @@ internal sealed class Reach
     /// <summary>What distances and directions are counted from: the centre of the ring, or of the box round the area.</summary>
     public Coordinates Middle { get; }
 
-    /// <summary>Half the width of the ring; null for an area.</summary>
+    /// <summary>The radius of the ring; null for an area.</summary>
     public double? Metres { get; }
     public double West { get; }
     public double South { get; }
     public double East { get; }
     public double North { get; }
 
-    /// <summary>For the head of an export.</summary>
+    /// <summary>A description for the heading of an export.</summary>
     public string Words { get; }
 
     public bool Holds(Coordinates at) => holds(at);

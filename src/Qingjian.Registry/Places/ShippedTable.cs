@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Places;
 /// <summary>Reads the tables that are shipped inside the program (gzip, UTF-8).</summary>
 internal static class ShippedTable
 {
-    /// <summary>Rows of a comma table without quotes, without its head line.</summary>
+    /// <summary>The rows of a comma-separated table that uses no quoting, without the header row.</summary>
     public static IEnumerable<string[]> Rows(string name)
     {
         using var reader = Open(name);

@@ -3,8 +3,8 @@ using static Qingjian.Registry.Places.FetchTiles;
 
 namespace Qingjian.Registry.Places;
 
-/// <summary>Reads the answer of a tile service by its bytes. The type that it names says little: 天地图 calls its imagery <c>image/jpg</c>, and refusals
-/// come as text with status 200.</summary>
+/// <summary>Interprets the response of a tile service by its bytes. The declared content type is unreliable: 天地图 calls its imagery <c>image/jpg</c>, and
+/// refusals come as text with status 200.</summary>
 internal static partial class TileAnswer
 {
     private const int LongestReason = 120,
@@ -52,7 +52,7 @@ internal static partial class TileAnswer
         }
     }
 
-    // Every user reads the reason. A service may repeat the request in it, and people paste addresses with the key inside.
+    // Removes secrets from a reason, which every user can read. A service may repeat the request in it, and people paste addresses that contain the key.
     private static string WithoutSecrets(string reason, Uri asked, string key) =>
         asked
             .PathAndQuery.Split('/', '?', '&', '=')

@@ -1,20 +1,19 @@
 namespace Qingjian.Registry.Places;
 
-/// <summary>Where the wind came from, hour by hour, in degrees from north over east. In an address the hours stand with commas between:
-/// <c>315,300,290</c>.</summary>
+/// <summary>Where the wind came from, hour by hour, in degrees clockwise from north. In a URL the hours are separated by commas: <c>315,300,290</c>.</summary>
 internal sealed class Wind
 {
     private const int MaxHours = 72;
 
-    /// <summary>To each side of the wind: one of the eight directions in all.</summary>
+    /// <summary>Degrees to each side of the wind; the whole sector is one of the eight compass directions.</summary>
     private const double HalfSector = 22.5;
 
     private readonly List<double> hours;
 
     private Wind(List<double> hours) => this.hours = hours;
 
-    /// <summary>In how many hours the wind came from there.</summary>
-    /// <param name="direction">Of a source, seen from where the wind arrived.</param>
+    /// <summary>The number of hours in which the wind came from a direction.</summary>
+    /// <param name="direction">The direction of a source, seen from where the wind arrived.</param>
     public int HoursFrom(double direction) => hours.Count(from => Math.Abs((direction - from + 540) % 360 - 180) <= HalfSector);
 
     /// <summary>Null when the text names no directions.</summary>

@@ -5,7 +5,7 @@ using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Risk;
 
-/// <summary>Works out the risk of the sources whose file or record has changed, and of all once a day, because old conduct stops counting.</summary>
+/// <summary>Recalculates the risk of the sources whose file or record has changed, and of all sources once a day, because old conduct stops counting.</summary>
 [Job("污染源风险计分")]
 internal sealed class CountRisk(RegistryDb db, RiskLaw law, IEnumerable<IConduct> rooms, LiveSignals live) : QueuedJob("risk")
 {

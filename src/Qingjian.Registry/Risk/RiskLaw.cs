@@ -10,7 +10,7 @@ internal sealed class RiskLaw(IOptions<StorageOptions> storage, TimeProvider clo
     public RiskTable Now => tables.On(BeijingTime.DayOf(clock.GetUtcNow())).Body;
 }
 
-/// <param name="Rules">What counts.</param>
+/// <param name="Rules">The signs of risk that are scored.</param>
 /// <param name="Levels">Highest first.</param>
 internal sealed record RiskTable(IReadOnlyList<RiskRule> Rules, IReadOnlyList<RiskBand> Levels)
 {
@@ -19,8 +19,8 @@ internal sealed record RiskTable(IReadOnlyList<RiskRule> Rules, IReadOnlyList<Ri
 
 /// <summary>One sign of risk: a kind of conduct, an entry in the file, a tag or an industry.</summary>
 /// <param name="Name">Chinese name.</param>
-/// <param name="Points">For each time.</param>
-/// <param name="Most">At most.</param>
+/// <param name="Points">Points for each occurrence.</param>
+/// <param name="Most">The most points that the rule can add.</param>
 internal sealed record RiskRule(string Name, int Points, int Most)
 {
     public string? Conduct { get; init; }
@@ -36,7 +36,7 @@ internal sealed record RiskRule(string Name, int Points, int Most)
     public IReadOnlyList<string> Values { get; init; } = [];
     public string? Tag { get; init; }
 
-    /// <summary>Beginnings of the class of GB/T 4754.</summary>
+    /// <summary>Prefixes of industry codes in GB/T 4754.</summary>
     public IReadOnlyList<string> Industries { get; init; } = [];
 }
 

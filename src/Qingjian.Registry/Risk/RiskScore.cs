@@ -16,7 +16,7 @@ internal enum RiskLevel
     Low,
 }
 
-/// <summary>How risky a source is, with what it is made of. It follows a change within the hour.</summary>
+/// <summary>The risk score of a source, with its parts. It is updated within an hour of a change.</summary>
 internal sealed class RiskScore
 {
     /// <summary>Id of the source.</summary>
@@ -25,11 +25,11 @@ internal sealed class RiskScore
     public RiskLevel Level { get; set; }
     public required IReadOnlyList<RiskPart> Parts { get; set; }
 
-    /// <summary>Since when it has come to this.</summary>
+    /// <summary>When the score last changed.</summary>
     public DateTimeOffset Since { get; set; }
 }
 
 /// <param name="Name">Sign of risk.</param>
-/// <param name="Points">What it adds.</param>
+/// <param name="Points">The points that this sign adds.</param>
 /// <param name="Why">Numbers or names of the matters.</param>
 internal sealed record RiskPart(string Name, int Points, string Why);

@@ -25,7 +25,7 @@ internal sealed class RiskSourceSet(RegistryDb db, IEntries entries) : IStoredDa
     public async Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct)
     {
         var (today, held) = (db.Today, EntryQuestions.HeldOn(db, slice.Division, db.Today));
-        // The grade is an answer of the entry whose origin counts, which the database cannot tell.
+        // The grade is an answer in the entry whose origin takes precedence, which a database query cannot determine.
         var grades = (fields.Has(nameof(Row.Grade)) ? await entries.Of("risk", slice.Division, null, today, ct) : [])
             .DistinctBy(entry => entry.EnterpriseId)
             .ToDictionary(entry => entry.EnterpriseId, entry => entry.Answers.GetValueOrDefault("level"));

@@ -4,7 +4,8 @@ using Qingjian.Registry.Places;
 
 namespace Qingjian.Registry.Rivers;
 
-/// <summary>河段, from a table with a column of coordinates or from a map file. A reach may flow into one that no list has brought yet.</summary>
+/// <summary>河段: imports reaches from a table with a column of coordinates or from a map file. A reach may flow into one that has not been imported
+/// yet.</summary>
 internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSignals live) : IImportKind
 {
     private const string Code = "河段编码",
@@ -50,9 +51,9 @@ internal sealed class RiverImport(RegistryDb db, IDivisions divisions, LiveSigna
                 cells.Fault(Code, code.Length == 0 ? "请填写河段编码。" : "河段编码最多60个字。");
             else if (!seen.TryAdd(code, row.Place()))
                 cells.Fault(Code, $"与{seen[code]}重复。");
-            // A blank cell takes nothing away.
+            // A blank cell keeps the stored value.
             var before = known.GetValueOrDefault(code);
-            // 0 is how public data say that nothing follows.
+            // Public data use 0 for a reach that has no next reach.
             var next = (cells.Optional(Next) ?? before?.Next) is { } typed and not "0" ? typed : null;
             if (next == code)
                 cells.Fault(Next, "河段不能流入自己，请填写下游那一段的编码。");

@@ -5,7 +5,7 @@ internal sealed class RiverLine
 {
     private readonly Coordinates[] corners;
 
-    /// <summary>Metres from the spring of the reach to each corner.</summary>
+    /// <summary>Metres from the start of the reach to each corner.</summary>
     private readonly double[] along;
 
     public RiverLine(IEnumerable<Coordinates> corners)

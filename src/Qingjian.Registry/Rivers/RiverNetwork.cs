@@ -1,12 +1,12 @@
 namespace Qingjian.Registry.Rivers;
 
-/// <summary>All reaches as they flow into each other: who lies upstream of a place, and how far along the water.</summary>
+/// <summary>The network of all reaches. It finds what lies upstream of a place, and how far along the water.</summary>
 internal sealed class RiverNetwork
 {
-    /// <summary>What lies farther from every reach belongs to none.</summary>
+    /// <summary>A place farther than this from every reach belongs to none.</summary>
     public const double FarthestOff = 2_000;
 
-    /// <summary>How near the end of a reach a place lies where it flows into the next, in metres.</summary>
+    /// <summary>A place within this many metres of the end of a reach counts as being at the confluence with the next.</summary>
     private const double Meeting = 50;
 
     private readonly Dictionary<string, Reach> reaches;
@@ -14,7 +14,7 @@ internal sealed class RiverNetwork
 
     private sealed record Reach(RiverReach Row, RiverLine Line)
     {
-        // Saves measuring the whole line where it is far away.
+        // A bounding box, which avoids measuring the whole line for a place that is far away.
         private readonly (double West, double South, double East, double North) box = (
             Row.Line.Min(p => p[0]) - 0.05,
             Row.Line.Min(p => p[1]) - 0.05,
@@ -46,10 +46,10 @@ internal sealed class RiverNetwork
     /// <summary>A reach upstream, or the part of it that is near enough.</summary>
     /// <param name="End">Metres along the water from the end of the reach to the place asked about.</param>
     /// <param name="Upper">Where the part begins, in metres from the beginning of the reach.</param>
-    /// <param name="Lower">Where it ends.</param>
+    /// <param name="Lower">Where the part ends, measured the same way.</param>
     internal sealed record Stretch(string Code, string Water, double End, double Upper, double Lower, IReadOnlyList<Coordinates> Line);
 
-    /// <summary>Where a place lies on the nearest water; null when all is farther than <see cref="FarthestOff"/>.</summary>
+    /// <summary>The nearest spot on the water to a place; null when every reach is farther than <see cref="FarthestOff"/>.</summary>
     public Spot? Find(Coordinates place)
     {
         var spot = reaches
@@ -59,25 +59,25 @@ internal sealed class RiverNetwork
             .OrderBy(each => each.At.Off)
             .Select(each => new Spot(each.Code, each.At.Along))
             .FirstOrDefault();
-        // Where reaches meet, a place belongs to the one that takes them all up.
+        // A place at a confluence belongs to the reach into which the others flow.
         return spot is not null && reaches[spot.Code] is { Row.Next: { } next } own && reaches.ContainsKey(next) && own.Line.Length - spot.Along < Meeting
             ? new(next, 0)
             : spot;
     }
 
-    /// <summary>All water that reaches a spot within some metres, that of its own reach first.</summary>
+    /// <summary>All stretches upstream of a spot within the given metres, starting with the spot's own reach.</summary>
     public IReadOnlyDictionary<string, Stretch> Above(Spot spot, double metres)
     {
         var found = new Dictionary<string, Stretch>();
         var open = new Queue<(Reach Reach, double End)>();
         var own = reaches[spot.Code];
-        // Its end lies behind the spot.
+        // The end of the spot's own reach is downstream of the spot, so its distance is negative.
         open.Enqueue((own, spot.Along - own.Line.Length));
         while (open.TryDequeue(out var next))
         {
             var (reach, end) = next;
             var (upper, lower) = (Math.Max(0, reach.Line.Length + end - metres), Math.Min(reach.Line.Length, reach.Line.Length + end));
-            // Faulty data may flow in a ring.
+            // Faulty data may contain a cycle.
             if (!found.TryAdd(reach.Row.Code, new(reach.Row.Code, reach.Row.Water, end, upper, lower, reach.Line.Between(upper, lower))))
                 continue;
             if (reach.Line.Length + end < metres)
@@ -100,7 +100,7 @@ internal sealed class RiverNetwork
     public double ToEnd(Spot spot)
     {
         var (metres, passed) = (-spot.Along, new HashSet<string>());
-        // Faulty data may flow in a ring.
+        // Faulty data may contain a cycle.
         for (var code = spot.Code; code is not null && reaches.TryGetValue(code, out var reach) && passed.Add(code); code = reach.Row.Next)
             metres += reach.Line.Length;
         return metres;

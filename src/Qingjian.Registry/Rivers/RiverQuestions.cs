@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Rivers;
 
-/// <summary>Answers other rooms about rivers; the network is read once for all questions of a scope.</summary>
+/// <summary>Answers other modules' queries about rivers; the network is read once for all queries of a scope.</summary>
 internal sealed class RiverQuestions(RegistryDb db) : IRivers
 {
     private RiverNetwork? read;

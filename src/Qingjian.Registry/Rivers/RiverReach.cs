@@ -1,12 +1,12 @@
 namespace Qingjian.Registry.Rivers;
 
-/// <summary>河段: a stretch of water from one confluence to the next. Rivers cross borders, so they are the house's.</summary>
+/// <summary>河段: a stretch of water from one confluence to the next. Rivers cross borders, so they belong to the whole installation.</summary>
 [StoredName("registry.river-reach")]
 internal sealed class RiverReach : IInstallationWide, IVersioned, IKeepsHistory
 {
     public required string Id { get; init; }
 
-    /// <summary>As the bureau or the maker of the data numbers it.</summary>
+    /// <summary>The code that the bureau or the maker of the data gives the reach.</summary>
     public required string Code { get; init; }
 
     /// <summary>Name of the river; empty when the data have none.</summary>

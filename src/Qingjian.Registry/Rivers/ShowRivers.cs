@@ -5,7 +5,7 @@ internal static class ShowRivers
 {
     internal sealed record Reach(string Code, string Water, IReadOnlyList<double[]> Line);
 
-    /// <param name="Upstream">What of the reaches lies upstream of the ring that was asked about.</param>
+    /// <param name="Upstream">The parts of the reaches that lie upstream of the requested ring.</param>
     /// <param name="Credits">Who made the data, each once.</param>
     /// <param name="WhyNone">Why nothing lies upstream of the ring, where no water is near it.</param>
     internal sealed record Rivers(

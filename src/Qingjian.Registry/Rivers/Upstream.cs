@@ -10,13 +10,13 @@ internal static class Upstream
     /// <param name="Metres">From there to the place, along the water.</param>
     internal sealed record Mouth(string Outlet, string Water, int Metres);
 
-    /// <summary>The water above the middle of a ring, no farther than the ring is wide; refused where no water is near.</summary>
+    /// <summary>The stretches upstream of the centre of a ring, no farther than its radius; refused where no river is near.</summary>
     public static Outcome<IReadOnlyDictionary<string, RiverNetwork.Stretch>> Above(Reach reach, RiverNetwork rivers) =>
         reach.Metres is not { } metres ? Refusal.OfField("river-middle", "river", "沿河上游从一个点算起，请点选圆心，不要画区域。")
         : rivers.Find(reach.Middle) is { } spot ? rivers.Above(spot, metres)
         : Refusal.OfField("river-none", "river", $"圆心周围{RiverNetwork.FarthestOff / 1000}公里内没有登记的河段，请点选河边的位置，或者先导入河段。");
 
-    /// <summary>Of each enterprise that discharges there, the outlet nearest to the place, and where it lies.</summary>
+    /// <summary>For each enterprise that discharges into the stretches, its outlet nearest to the place, with the outlet's coordinate.</summary>
     public static async Task<IReadOnlyDictionary<string, (Mouth Mouth, Coordinates At)>> Of(
         IReadOnlyDictionary<string, RiverNetwork.Stretch> above,
         RiverNetwork rivers,
@@ -36,7 +36,7 @@ internal static class Upstream
             })
             .Where(each => each.Latitude != null)
             .ToListAsync(ct);
-        // An outfall into a river is its own outlet.
+        // A source that is a river outfall counts as its own outlet.
         outlets.AddRange(
             await db
                 .Enterprises.Where(e => e.Kind == "river-outfall" && e.Latitude != null)

@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Search;
 
-/// <summary>Enterprises by half a name, pinyin initials, credit code, permit or telephone number; loggers by MN; outlets by name.</summary>
+/// <summary>Finds enterprises by part of a name, pinyin initials, credit code, permit or telephone number; loggers by MN; outlets by name.</summary>
 internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISourceSearch
 {
     public int Order => 10;
@@ -22,7 +22,7 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
             return [];
         var lower = text.ToLowerInvariant();
         var enterprises = await Enterprises(lower, max, ct);
-        // 山阳水泥 and 山阳县水泥厂 for 山阳同济水泥有限公司.
+        // Retries with the name split into parts, so that 山阳水泥 and 山阳县水泥厂 find 山阳同济水泥有限公司.
         var name = lower.TrimEnd('厂');
         if (enterprises.Count == 0 && name.Length is >= 4 and <= 12 && name.All(sign => sign is >= '\u3400' and <= '\u9fff'))
             enterprises = await Enterprises($"{name[..2]} {name[2..^2].TrimStart('县', '区', '市')} {name[^2..]}", max, ct);
@@ -81,7 +81,7 @@ internal sealed class FindSources(RegistryDb db, IDivisions divisions) : ISource
 
     private sealed record Firm(string Id, string Name, string Code, string Division);
 
-    // What begins with the text comes first; a search line begins with the name.
+    // Names that begin with the text come first; an enterprise's search text begins with its name.
     private Task<List<Firm>> Enterprises(string lower, int max, CancellationToken ct)
     {
         var (pattern, typed) = (Listing.Contains(lower), Listing.ContainsAsTyped(lower));

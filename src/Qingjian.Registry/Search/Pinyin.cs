@@ -23,7 +23,7 @@ internal static class Pinyin
         return letters.ToFrozenDictionary();
     });
 
-    /// <summary>The first letters of all readings of a character; empty for what has none.</summary>
+    /// <summary>The first letters of all readings of a character; empty for a character without a reading.</summary>
     public static string Letters(char c) =>
         Table.Value.TryGetValue(c, out var letters) ? letters
         : char.IsAsciiLetterOrDigit(c) ? char.ToLowerInvariant(c).ToString()

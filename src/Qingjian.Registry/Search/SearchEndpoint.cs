@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Search;
 
-/// <summary>一框搜索: asks every room and joins the answers.</summary>
+/// <summary>一框搜索: queries every module and merges the results.</summary>
 internal static class SearchEndpoint
 {
     private const int UsualOfARoom = 8,

@@ -3,7 +3,7 @@ using Qingjian.Registry.Sources.Checks;
 
 namespace Qingjian.Registry.Sources;
 
-/// <summary>指定执行标准: puts several outlets under one standard. Where it holds already from a later day, it begins earlier.</summary>
+/// <summary>指定执行标准: puts several outlets under one standard. Where the standard already applies from a later day, its start is moved earlier.</summary>
 internal static class ApplyStandard
 {
     private const int Max = 500;

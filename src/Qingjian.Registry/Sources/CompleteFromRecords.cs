@@ -7,11 +7,11 @@ internal static class CompleteFromRecords
 {
     private const int Max = 200;
 
-    /// <summary>What one record has that the file lacks; null for what is not offered.</summary>
+    /// <summary>The details that one record has and the file lacks; null for a detail that is not offered.</summary>
     /// <param name="Record">Number of the record.</param>
     internal sealed record Offer(string Record, string? Address, string? LegalRepresentative);
 
-    /// <param name="Ids">Of the sources.</param>
+    /// <param name="Ids">Ids of the sources.</param>
     internal sealed record Request(IReadOnlyList<string> Ids);
 
     /// <param name="Completed">How many files were changed.</param>
@@ -20,7 +20,7 @@ internal static class CompleteFromRecords
     public static void Map(RouteGroupBuilder sources) =>
         sources.MapPost("/incomplete/from-records", Handle).Requires(Permission.KeepSources).WithSummary("按已封存的检查笔录补全地址和法定代表人");
 
-    /// <summary>By source, from its latest record that has anything to give.</summary>
+    /// <summary>The offers by source id, each from the source's latest record that has a missing detail.</summary>
     public static async Task<Dictionary<string, Offer>> Offers(IEnumerable<Enterprise> sources, IRecordedParties records, CancellationToken ct)
     {
         var lacking = sources.Where(source => source.Address.Length == 0 || source.LegalRepresentative.Length == 0).ToDictionary(source => source.Id);
@@ -28,7 +28,7 @@ internal static class CompleteFromRecords
         foreach (var party in await records.Of([.. lacking.Keys], ct))
         {
             var source = lacking[party.EnterpriseId];
-            // The officers found another company there.
+            // Skips a record with another credit code: the officers found a different company there.
             if (
                 source.CreditCode is { } code
                 && UserInput.Line(party.CreditCode) is { Length: > 0 } found

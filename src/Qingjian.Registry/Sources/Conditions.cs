@@ -3,7 +3,8 @@ using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Sources;
 
-/// <summary>Joins what the rooms say about sources; the gravest word wins, a stopped or closed plant says so itself.</summary>
+/// <summary>Merges the conditions that the modules report for sources; the gravest wins, and a stopped or closed plant is shown as such from its own
+/// state.</summary>
 internal sealed class Conditions(IEnumerable<ISourceConditions> rooms, EntryLaw law, IOffice office)
 {
     private static readonly SourceCondition Unknown = new("未联网", "plain", 0),
@@ -12,7 +13,7 @@ internal sealed class Conditions(IEnumerable<ISourceConditions> rooms, EntryLaw 
         Operating = new("在产", "plain", 0),
         Registered = new("在册", "plain", 0);
 
-    /// <summary>What the file alone says.</summary>
+    /// <summary>The condition according to the file alone, without reports from other modules.</summary>
     public static SourceCondition Of(EnterpriseState state, string kind, EntryTable kinds) =>
         state switch
         {

@@ -27,11 +27,11 @@ internal sealed class Enterprise : IDivisionScoped, IVersioned, IKeepsHistory, I
     /// <summary>统一社会信用代码 with a right check symbol, shared by the plants of a company; null for the few units that have none.</summary>
     public string? CreditCode { get; set; }
 
-    /// <summary>A list brought it without a code, and nobody has said that it has none.</summary>
+    /// <summary>The source was imported without a credit code, and nobody has confirmed that it has none.</summary>
     public bool CreditCodeUnknown { get; set; }
 
-    /// <summary>It passed the check for duplicates, so the unique index of names covers it. A source that was found on site is stored in any case. Null
-    /// stands for no, so that the undo of an earlier import does not take the column for a change.</summary>
+    /// <summary>The source passed the check for duplicates, so the unique index of names covers it. A source found on site is stored even without that check.
+    /// Null means no, so that undoing an earlier import does not mistake the column for a change.</summary>
     public bool? HasUniqueName { get; init; }
     public string? PermitNo { get; set; }
     public required string Division { get; set; }
@@ -63,18 +63,18 @@ internal sealed class Enterprise : IDivisionScoped, IVersioned, IKeepsHistory, I
     [FormField("备注", MaxLength = 1000, Optional = true)]
     public string Note { get; set; } = "";
 
-    /// <summary>File that took its place when two of one enterprise were merged; null for all others.</summary>
+    /// <summary>Id of the file into which this one was merged; null if it was not merged.</summary>
     public string? MergedInto { get; set; }
 
-    /// <summary>Why nothing can be entered in this file any more; null for all that were not merged.</summary>
+    /// <summary>Refuses changes to a file that was merged into another; null for a file that was not.</summary>
     public Refusal? Merged() =>
         MergedInto is null ? null : Refusal.Of("source-merged", $"“{Name}”的档案已经并入另一家，不能再更改；请刷新页面，打开留下的档案。");
 
-    /// <summary>Its former names and what found the files that were merged into it, each after a blank.</summary>
+    /// <summary>The source's former names and the search texts of the files merged into it, each preceded by a blank.</summary>
     [JsonIgnore]
     public string AlsoFoundBy { get; set; } = "";
 
-    /// <summary>Name, pinyin initials and codes in lower case: what searching looks through. Follows the name by itself.</summary>
+    /// <summary>The text that searches match: name, pinyin initials and codes in lower case. It is derived automatically.</summary>
     [JsonIgnore]
     public string SearchText
     {
@@ -87,7 +87,7 @@ internal sealed class Enterprise : IDivisionScoped, IVersioned, IKeepsHistory, I
         private set => _ = value;
     }
 
-    // Asked again at each look for changes.
+    // Caches the pinyin forms of the name, because change detection reads the search text every time.
     private (string? Name, string Forms) spelt;
     public DateTimeOffset CreatedAt { get; init; }
     public DateTimeOffset Since { get; set; }

@@ -4,7 +4,7 @@ using Qingjian.Registry.Stations;
 
 namespace Qingjian.Registry.Sources;
 
-/// <summary>What was written, and what should be looked at all the same.</summary>
+/// <summary>The id and version of a saved record, with notes that the user should still look at.</summary>
 [StableSchema("Saved")]
 internal sealed record Saved(string Id, long Version, IReadOnlyList<FormNote> Notes);
 
@@ -63,7 +63,7 @@ internal static class EnterpriseActions
         return $"修改企业{form.Name}{(form.Name == row.Name ? "" : $"，原名{row.Name}")}{state}";
     }
 
-    /// <summary>Puts a checked form into a registered enterprise; the caller commits.</summary>
+    /// <summary>Applies a checked form to a registered enterprise; the caller commits.</summary>
     internal static async Task Change(Enterprise row, EnterpriseForm form, RegistryDb db, MoveSource move, CancellationToken ct)
     {
         var (from, name) = (row.Division, row.Name);
@@ -73,7 +73,7 @@ internal static class EnterpriseActions
         db.Entry(row).State = EntityState.Modified;
     }
 
-    // A plant stands once among those of its credit code; without a code its name does.
+    // A plant must be unique among those with its credit code; without a code, its name must be unique.
     private static async Task<EnterpriseForm> Doubles(
         EnterpriseForm form,
         Enterprise? stored,

@@ -3,7 +3,7 @@ namespace Qingjian.Registry.Sources;
 /// <summary>Names for what enterprises state.</summary>
 internal sealed class EnterpriseNames(RegistryDb db) : IEnterpriseNames
 {
-    // The one search asks for each of its lists.
+    // Caches results by text, because the global search repeats the query for each of its lists.
     private readonly Dictionary<string, List<string>> renamed = [];
 
     public Task<string?> Of(string enterpriseId, CancellationToken ct) =>

@@ -9,13 +9,13 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
 {
     private const int Max = 200;
 
-    // Stands in the note of a source that stays where it is registered.
+    // Added to the note of a source that is confirmed to stay in its registered division.
     private const string Confirmed = "坐标已核实";
 
     /// <param name="Found">Code of the county or development zone in which its position lies.</param>
     internal sealed record Row(string Id, string Name, string Division, string DivisionName, string Found, string FoundName);
 
-    /// <param name="Keep">They stay where they are registered, and leave the list.</param>
+    /// <param name="Keep">True keeps the sources in their registered divisions and takes them off the list.</param>
     internal sealed record Request(IReadOnlyList<string> Ids, bool Keep);
 
     private static readonly ListDefinition<Row, Row> Definition = new(
@@ -40,7 +40,7 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
         sources.MapPost("/misplaced/settle", Settle).Requires(Permission.KeepSources).WithSummary("把企业改到坐标所在的县区，或者保持不变");
     }
 
-    /// <summary>Those of the caller's area, by name.</summary>
+    /// <summary>The misplaced sources of the caller's area, ordered by name.</summary>
     public async Task<List<Row>> All(ListQuery query, CancellationToken ct)
     {
         var placed = await db
@@ -68,7 +68,8 @@ internal sealed class MisplacedSources(RegistryDb db, Divisions divisions)
         ];
     }
 
-    // Near its own border nothing can be told. A development zone overlaps counties, so only its own border speaks against it.
+    // A position near the division's own border is not doubted. A development zone overlaps counties, so a source in one is doubted only outside the zone's own
+    // border.
     private bool MayLieElsewhere(string division, double longitude, double latitude) =>
         IsCity(division) || divisions.IsOutside(division, longitude, latitude) || !(divisions.IsZone(division) || divisions.HasBorder(division[..6]));
 

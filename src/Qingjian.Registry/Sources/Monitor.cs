@@ -22,7 +22,7 @@ internal sealed class Monitor : IDivisionScoped, IOfEnterprise, IVersioned
     [Encrypted("数采仪的密码和密钥", ByBox = true)]
     public string? SealedKey { get; set; }
 
-    /// <summary>The key before, still tried: a logger may change over later than we.</summary>
+    /// <summary>The previous key, which is still tried because a logger may change over later than the platform.</summary>
     [Encrypted("数采仪的密码和密钥", ByBox = true)]
     public string? SealedKeyBefore { get; set; }
 
@@ -68,7 +68,7 @@ internal sealed class Monitor : IDivisionScoped, IOfEnterprise, IVersioned
     public long Version { get; set; }
 }
 
-/// <summary>A key that is no longer accepted. Packets are stored as they came, so those of its time cannot be read without it.</summary>
+/// <summary>A key that is no longer accepted. Packets are stored as received, so those of its period cannot be decrypted without it.</summary>
 internal sealed class FormerKey
 {
     public required string Id { get; init; }
@@ -79,7 +79,7 @@ internal sealed class FormerKey
     public DateTimeOffset RetiredAt { get; init; }
 }
 
-/// <summary>For which days a monitor speaks for an outlet.</summary>
+/// <summary>The days on which a monitor reports for an outlet.</summary>
 internal sealed class Binding
 {
     public required string Id { get; init; }
@@ -89,7 +89,7 @@ internal sealed class Binding
     /// <summary>Factor codes; empty means all.</summary>
     public IReadOnlyList<string> Codes { get; init; } = [];
 
-    /// <summary>Whether this logger's values are the ones of record (of two loggers at one outlet one is).</summary>
+    /// <summary>Whether this logger's values are the values of record; of two loggers at one outlet, only one is.</summary>
     public bool Record { get; set; } = true;
     public DateOnly From { get; set; }
     public DateOnly? Until { get; set; }

@@ -8,10 +8,10 @@ namespace Qingjian.Registry.Sources;
 /// <summary>登记、修改数采仪，绑定排放口.</summary>
 internal static class MonitorActions
 {
-    /// <summary>A new logger, with the outlet it speaks for from a day on.</summary>
+    /// <summary>A new logger, with the outlet that it reports for from a given day.</summary>
     internal sealed record NewMonitor(MonitorForm Monitor, string? OutletId, DateOnly? From);
 
-    /// <summary>A logger speaks for an outlet on these days.</summary>
+    /// <summary>The days on which a logger reports for an outlet.</summary>
     internal sealed record BindingForm(string OutletId, IReadOnlyList<string>? Codes, bool Record, DateOnly From, DateOnly? Until, long Version);
 
     internal sealed record Ending(DateOnly Until, long Version);
@@ -177,7 +177,7 @@ internal static class MonitorActions
         var next = later.Where(b => b.MonitorId == monitor.SuccessorId && b.Codes.SequenceEqual(binding.Codes)).MinBy(b => b.From);
         var before = binding.Until;
         binding.Until = last;
-        // A binding that the same logger has left for another one is not the successor's.
+        // If the same logger has a later binding elsewhere, the successor does not take over this one.
         var movedOn = await db.Bindings.AnyAsync(b => b.MonitorId == monitor.Id && b.From > last, ct);
         var successor = movedOn || last == DateOnly.MaxValue ? null : await db.Monitors.SingleOrDefaultAsync(m => m.Id == monitor.SuccessorId, ct);
         if (last > before)
@@ -219,7 +219,7 @@ internal static class MonitorActions
             Record = ofRecord,
         };
 
-    /// <summary>An MN stands once, over all areas.</summary>
+    /// <summary>An MN must be unique across all areas.</summary>
     internal static async Task Doubles(MonitorForm form, string? self, IStations stations, RegistryDb db, List<Refusal> faults, CancellationToken ct)
     {
         if (stations.Find(form.Mn) is { EnterpriseId: Station.NoEnterprise })
@@ -233,7 +233,7 @@ internal static class MonitorActions
         faults.Add("mn", seen is null ? $"MN {form.Mn}已由其他地区登记，请核对设备。" : $"MN {form.Mn}已登记在“{seen}”，同一MN不能重复登记。");
     }
 
-    /// <summary>Two loggers of record never speak for one factor of an outlet on one day; a second one is kept beside it.</summary>
+    /// <summary>Only one logger of record may report a factor of an outlet on a day; a second logger can be bound as a spare.</summary>
     internal static async Task CheckBinding(
         Binding binding,
         Monitor monitor,

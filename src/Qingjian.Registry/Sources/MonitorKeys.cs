@@ -9,12 +9,12 @@ internal sealed class MonitorKeys(RegistryDb db, SecretBox secrets, StationSnaps
 {
     private static readonly TimeSpan OnItsWay = TimeSpan.FromMinutes(5);
 
-    /// <summary>Takes a key that a person has typed, as hexadecimal digits: null changes nothing, and empty takes the key away. The caller commits.</summary>
+    /// <summary>Sets a key that a person has typed, as hexadecimal digits: null changes nothing, and empty removes the key. The caller commits.</summary>
     public void Enter(Monitor row, string? key)
     {
         if (key is null || Is(row.SealedKey, Convert.FromHexString(key)))
             return;
-        // The logger may be taking a key that was sent a moment ago.
+        // A key sent a moment ago stays pending, because the logger may still be adopting it.
         if (key.Length == 0 || !(db.Now - row.KeySentAt < OnItsWay) || Is(row.SealedKeyNext, Convert.FromHexString(key)))
         {
             Retire(row, row.SealedKeyNext);

@@ -2,8 +2,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Sources;
 
-/// <summary>A source comes to another area, by a correction or a merge. What describes it goes along, in the commit of that act. Clues, visits and cases
-/// stay with the bureau that conducts them, so the people of the enterprise have to reach both.</summary>
+/// <summary>Moves a source to another area, after a correction or a merge. The data that describe the source move too, in the commit of that action. Clues,
+/// visits and cases stay with the bureau that conducts them, so the people of the enterprise have to reach both areas.</summary>
 internal sealed class MoveSource(RegistryDb db, IEnumerable<SourceTables> rooms, IDivisions divisions)
 {
     private static readonly SourceTables Own = new(
@@ -11,7 +11,7 @@ internal sealed class MoveSource(RegistryDb db, IEnumerable<SourceTables> rooms,
         ["registry_credit_rating"]
     );
 
-    /// <summary>After its file was changed, or a change was taken back.</summary>
+    /// <summary>Moves a source's data after the division in its file was changed, or that change was undone.</summary>
     public async Task Corrected(string from, Enterprise source, CancellationToken ct)
     {
         if (from == source.Division)
@@ -22,11 +22,11 @@ internal sealed class MoveSource(RegistryDb db, IEnumerable<SourceTables> rooms,
         await Move(db.Listings);
         await Move(db.Disclosures);
         await Move(db.Ratings);
-        // Within a county its bureau still sees the rest, and a list that only adds townships stays quick.
+        // Other modules' rows move only when the county changes: within a county its bureau still sees them, and an import that only adds townships stays fast.
         if (from[..6] != source.Division[..6])
             await Run(from, source, ct);
 
-        // By the context, so that the file can be read as it stood before.
+        // Moves the rows through the context, so that the file can be read as it stood before.
         async Task Move<T>(IQueryable<T> parts)
             where T : class, IDivisionScoped, IOfEnterprise
         {
@@ -35,7 +35,7 @@ internal sealed class MoveSource(RegistryDb db, IEnumerable<SourceTables> rooms,
         }
     }
 
-    /// <summary>Its posts, and the accounts that are named after it, take its new name.</summary>
+    /// <summary>Gives the source's new name to its posts and to the accounts that are named after it.</summary>
     public async Task Renamed(string from, Enterprise source, CancellationToken ct)
     {
         if (from == source.Name)
@@ -54,7 +54,7 @@ internal sealed class MoveSource(RegistryDb db, IEnumerable<SourceTables> rooms,
         );
     }
 
-    /// <summary>Called once the file names its new area, and everything names the file.</summary>
+    /// <summary>Call this after the file has its new division and all rows refer to that file.</summary>
     public async Task Run(string from, Enterprise source, CancellationToken ct)
     {
         if (from == source.Division)
@@ -82,6 +82,6 @@ internal sealed class MoveSource(RegistryDb db, IEnumerable<SourceTables> rooms,
         }
     }
 
-    // The county, city or province that holds both.
+    // The county, city or province that contains both divisions.
     private static string Above(string one, string other) => one[..(Math.Min(6, one.AsSpan().CommonPrefixLength(other)) / 2 * 2)].PadRight(6, '0');
 }

@@ -34,7 +34,7 @@ internal sealed class Outlet : IDivisionScoped, IOfEnterprise, IVersioned, IKeep
     public long Version { get; set; }
 }
 
-/// <summary>The emission standard an outlet is held to, for a stretch of days.</summary>
+/// <summary>The emission standard that applies to an outlet for a period of days.</summary>
 [StoredName("registry.standard")]
 internal sealed class OutletStandard : IKeepsHistory
 {
@@ -74,10 +74,10 @@ internal sealed class Factor : IKeepsHistory
     /// <summary>许可年排放量 in t/a, or null.</summary>
     public decimal? YearlyTonnes { get; set; }
 
-    /// <summary>First day of one that was taken from the packets; null for one that holds on all days.</summary>
+    /// <summary>The first day of a factor that was registered from the packets; null for a factor that applies on all days.</summary>
     public DateOnly? From { get; set; }
 
-    /// <summary>The program took it from the packets or from an imported limit, and no person has saved the outlet's factors since.</summary>
+    /// <summary>The program registered the factor from the packets or from an imported limit, and no person has saved the outlet's factors since.</summary>
     public bool Automatic { get; set; }
     public int Order { get; set; }
     public DateTimeOffset Since { get; set; }

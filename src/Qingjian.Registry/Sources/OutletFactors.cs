@@ -17,7 +17,7 @@ internal sealed class OutletFactors(RegistryDb db, ISourceRules rules, LiveSigna
             var taken = Put(byOutlet[outlet.Id], [.. registered[outlet.Id]], confirmed);
             if (taken.Count == 0)
                 continue;
-            // Whoever has the form of its factors open is told that they changed.
+            // Updates the outlet's version, so that a user with its factors form open learns that they changed.
             db.Entry(outlet).State = EntityState.Modified;
             var names = string.Join('、', taken.Select(factor => rules.Factor(factor.Code)?.Name ?? factor.Code));
             audits.Add(

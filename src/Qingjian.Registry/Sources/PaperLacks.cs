@@ -3,7 +3,7 @@ using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.Sources;
 
-/// <summary>A source with what a paper that names it as party would lack.</summary>
+/// <summary>A source, with a flag for each detail that a paper naming it as a party would lack.</summary>
 internal sealed class Lacking
 {
     public required string Id { get; init; }
@@ -15,7 +15,7 @@ internal sealed class Lacking
     /// <summary>Its name is that of a plant, or was cut short, and the name on the business licence is not known.</summary>
     public bool LegalName { get; init; }
 
-    /// <summary>In the words of the form.</summary>
+    /// <summary>The missing details, named as in the form.</summary>
     public List<string> Words() =>
         [
             .. new[] { (Code, "统一社会信用代码"), (LegalName, "营业执照名称"), (Address, "地址"), (Representative, "法定代表人") }
@@ -24,7 +24,7 @@ internal sealed class Lacking
         ];
 }
 
-/// <summary>Finds what papers would lack of the sources that can be a party: those of a kind that has a credit code, and not closed.</summary>
+/// <summary>Finds the details that papers would lack for sources that can be a party: those of a kind that has a credit code, and not closed.</summary>
 internal sealed class PaperLacks(RegistryDb db, EntryLaw law)
 {
     /// <summary>Each such source that the caller may see, complete ones too.</summary>
@@ -40,10 +40,10 @@ internal sealed class PaperLacks(RegistryDb db, EntryLaw law)
         return Of(db.Enterprises, shared);
     }
 
-    /// <summary>What is lacking of one.</summary>
+    /// <summary>The names of the details that one source lacks.</summary>
     public async Task<List<string>> Of(Enterprise source, CancellationToken ct) => (await Find(source, ct))?.Words() ?? [];
 
-    /// <summary>The same as a row; null for a source that cannot be a party.</summary>
+    /// <summary>The missing details of one source as a row; null for a source that cannot be a party.</summary>
     public async Task<Lacking?> Find(Enterprise source, CancellationToken ct)
     {
         var (id, code) = (source.Id, source.CreditCode);
@@ -51,7 +51,7 @@ internal sealed class PaperLacks(RegistryDb db, EntryLaw law)
         return await Of(db.Enterprises.Where(e => e.Id == id), shares ? [code] : []).SingleOrDefaultAsync(ct);
     }
 
-    /// <summary>Those that lack something.</summary>
+    /// <summary>Keeps only the sources that lack a detail.</summary>
     public static IQueryable<Lacking> Incomplete(IQueryable<Lacking> all) => all.Where(l => l.Address || l.Representative || l.Code || l.LegalName);
 
     private IQueryable<Lacking> Of(IQueryable<Enterprise> sources, List<string?> sharedCodes)

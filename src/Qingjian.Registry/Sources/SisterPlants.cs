@@ -3,21 +3,21 @@ using Qingjian.Registry.Sources.Checks;
 
 namespace Qingjian.Registry.Sources;
 
-/// <summary>Holds a source against the others of its credit code, in all areas. One that the caller may not see is not named.</summary>
+/// <summary>Compares a source with the others that have its credit code, in all areas. Messages never name a source that the caller may not see.</summary>
 internal static class SisterPlants
 {
-    /// <summary>How to say that it is another plant.</summary>
+    /// <summary>Tells the user how to declare that the source is another plant.</summary>
     public const string IfAnother = "如果是同一单位的另一个厂区，请填写它自己的排污许可证编号，或者写明不同的名称和地址。";
 
     /// <summary>The sources of a credit code in all areas.</summary>
     public static async Task<List<Enterprise>> Of(string? code, RegistryDb db, CancellationToken ct) =>
         code is null ? [] : await db.Enterprises.IgnoreQueryFilters().AsNoTracking().Where(e => e.CreditCode == code).OrderBy(e => e.Id).ToListAsync(ct);
 
-    /// <summary>Refuses a double. A further plant is accepted with a note, and takes the name of the company from its sisters.</summary>
+    /// <summary>Refuses a duplicate. A further plant is accepted with a note, and takes the name of the company from its sister plants.</summary>
     /// <param name="form">Checked form.</param>
     /// <param name="others">The other sources of its code.</param>
     /// <param name="scope">Leading digits of the caller's area.</param>
-    /// <param name="joins">It is new, or did not have this code before.</param>
+    /// <param name="joins">Whether the source is new, or did not have this code before.</param>
     /// <param name="faults">Takes the faults.</param>
     /// <param name="notes">Takes the remarks on what is accepted.</param>
     public static EnterpriseForm Check(

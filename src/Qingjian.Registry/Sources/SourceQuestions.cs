@@ -4,7 +4,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Sources;
 
-/// <summary>Answers other rooms about sources.</summary>
+/// <summary>Answers other modules' queries about sources.</summary>
 internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, PaperLacks lacks) : ISources
 {
     public async Task<SourceEnterprise?> Enterprise(string id, CancellationToken ct) =>
@@ -56,7 +56,7 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
     public async Task<IReadOnlyDictionary<string, string>> Industries(CancellationToken ct) =>
         await db.Enterprises.Where(e => e.MergedInto == null).Select(e => new { e.Id, e.Industry }).ToDictionaryAsync(e => e.Id, e => e.Industry, ct);
 
-    // Beyond some thousands it is quicker to read all than to name them.
+    // For more than a few thousand ids, reading all enterprises is faster than listing the ids in the query.
     public async Task<IReadOnlyDictionary<string, string>> Industries(IReadOnlyCollection<string> ids, CancellationToken ct) =>
         await (ids.Count > 5_000 ? db.Enterprises : db.Enterprises.Where(e => ids.Contains(e.Id)))
             .Select(e => new { e.Id, e.Industry })
@@ -213,7 +213,7 @@ internal sealed class SourceQuestions(RegistryDb db, IDivisions divisions, Paper
 
     private IQueryable<string> Bound => db.Bindings.Select(binding => binding.OutletId);
 
-    /// <summary>Of the rows of an outlet, those that hold on a day.</summary>
+    /// <summary>Builds an outlet's duties from the rows that apply on a day.</summary>
     internal static OutletDuties Duties(
         SourceOutlet outlet,
         DateOnly day,

@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Sources;
 
-/// <summary>The rows of one file: now, or as the house knew them at a past moment.</summary>
+/// <summary>The rows of one file: now, or as they were stored at a past moment.</summary>
 /// <param name="Outlets">Open ones first, by code.</param>
 /// <param name="Factors">By outlet, in the order of the page.</param>
 /// <param name="Standards">By outlet.</param>
@@ -34,7 +34,7 @@ internal sealed record SourceRows(
         );
     }
 
-    /// <summary>What an outlet of the file measures and is held to on a Beijing day.</summary>
+    /// <summary>The factors, standards and limits that apply to an outlet of the file on a Beijing day.</summary>
     public OutletDuties DutiesOf(Outlet outlet, DateOnly day) =>
         SourceQuestions.Duties(
             new(

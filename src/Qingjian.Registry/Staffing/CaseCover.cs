@@ -28,18 +28,18 @@ internal enum CasePart
     Discussion,
 }
 
-/// <summary>Whether the people of a unit, with those above it, can carry a case. Two officers with certificates investigate (处罚法 art 42); reviewer,
-/// legal reviewer and head are three further people (办法30 arts 38, 47), and the legal reviewer is qualified (处罚法 art 58). Whoever dispatches may be any
-/// of them. Only a large case needs the legal reviewer, somebody who holds its hearing, and two heads for its 集体讨论 (办法30 art 52), of whom the second
-/// needs no account. Pure.</summary>
+/// <summary>A pure calculation of whether the people of a unit, with those of higher units, can staff a case. Two officers with certificates investigate (处罚法
+/// art 42); reviewer, legal reviewer and head are three further people (办法30 arts 38, 47), and the legal reviewer is qualified (处罚法 art 58). Any of them may
+/// dispatch. Only a large case needs the legal reviewer, somebody who holds its hearing, and two heads for its 集体讨论 (办法30 art 52), of whom the second needs no
+/// account.</summary>
 internal sealed class CaseCover
 {
-    /// <param name="Fresh">The sheet that is being checked gives it.</param>
+    /// <param name="Fresh">The post comes from the sheet that is being checked.</param>
     internal sealed record Seat(Role Role, string Division, DateOnly Since, DateOnly? Until, bool Fresh, bool Unapproved = false);
 
     /// <summary>Somebody who can sign in, or a head who cannot.</summary>
     /// <param name="Person">Null for an account that belongs to nobody.</param>
-    /// <param name="Barred">Why he gets no new work although his certificate holds.</param>
+    /// <param name="Barred">Why the person gets no new work despite a valid certificate.</param>
     internal sealed record Member(
         string Name,
         Person? Person,
@@ -49,7 +49,7 @@ internal sealed class CaseCover
         string? Barred
     )
     {
-        /// <summary>His title is that of a head.</summary>
+        /// <summary>Whether the person's job title is that of a head.</summary>
         public bool IsHead { get; init; }
     }
 
@@ -57,26 +57,26 @@ internal sealed class CaseCover
     /// <param name="Above">He belongs to a unit above.</param>
     /// <param name="Chosen">He has this part in the team that was found.</param>
     /// <param name="Why">Why he cannot take it; null when he can.</param>
-    /// <param name="LastDay">Of his certificate, where that is near.</param>
+    /// <param name="LastDay">The last day of the person's certificate, where that is near.</param>
     internal sealed record Holder(string Name, bool Fresh, bool Above, bool Chosen, string? Why, DateOnly? LastDay);
 
     /// <summary>Somebody of the unit who would fill a gap if he were given the post.</summary>
     internal sealed record Candidate(string Name, string Unit);
 
-    /// <param name="Post">Word of the post that it takes.</param>
+    /// <param name="Post">The name of the post that the part requires.</param>
     /// <param name="Missing">How many people are lacking.</param>
     internal sealed record PartView(CasePart Part, string Post, int Missing, IReadOnlyList<Holder> Holders, IReadOnlyList<Candidate> Candidates)
     {
-        /// <summary>A small case does without it.</summary>
+        /// <summary>Whether only a large case needs this part.</summary>
         public bool OnlyLarge => IsOnlyLarge(Part);
     }
 
-    /// <param name="People">How many people of its own hold a post for cases.</param>
+    /// <param name="People">How many of the unit's own people hold a post for cases.</param>
     /// <param name="Missing">How many are lacking for a small case.</param>
     /// <param name="LastDay">After this near day somebody will be lacking.</param>
     internal sealed record UnitView(string Name, string ShortName, string Division, int People, int Missing, DateOnly? LastDay, IReadOnlyList<PartView> Parts);
 
-    // Where two parts want the same person, the earlier one keeps him.
+    // The parts that need different people. Where two parts compete for one person, the earlier part wins.
     private static readonly CasePart[] Apart = [CasePart.Investigation, CasePart.Investigation, CasePart.Decision, CasePart.Review, CasePart.LegalReview];
 
     private static readonly Dictionary<CasePart, (Permission Duty, Role Role)> Needs = new()
@@ -90,7 +90,7 @@ internal sealed class CaseCover
         [CasePart.Discussion] = (Permission.DecideCases, Role.BureauLeader),
     };
 
-    /// <summary>Why somebody cannot take a part whose post he has asked for.</summary>
+    /// <summary>The reason shown for a person whose post for a part still awaits approval.</summary>
     public const string Unapproved = "待局领导批准";
 
     private readonly Organisation unit;
@@ -159,7 +159,7 @@ internal sealed class CaseCover
         return new(part, PostWords.Of(Needs[part].Role), missing, [.. holders], [.. candidates.Take(3)]);
     }
 
-    // A largest matching of people to parts, by augmenting paths: first of the unit's own people, then with those above.
+    // Finds a maximum matching of people to parts by augmenting paths: first with the unit's own people, then with those of higher units.
     private Member?[] Team(DateOnly day, (Member Member, CasePart Part)? given = null)
     {
         var able = Array.ConvertAll(Apart, part => Able(part, day).Concat(given?.Part == part ? [given.Value.Member] : []).ToList());

@@ -51,7 +51,7 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
             select CaseCover.Of(unit, members, roll.Today, WarningDays),
         ];
 
-    /// <summary>Everybody who can sign in for the bureau, and its heads who cannot, as it will be once the good ones of these rows are taken.</summary>
+    /// <summary>Everybody who can sign in for the bureau, and its heads who cannot, as they will be once the valid ones of these rows are imported.</summary>
     public List<CaseCover.Member> Members(StaffRoll roll, IEnumerable<PlannedRow> rows)
     {
         var good = rows.Where(row => row.IsGood).ToList();
@@ -108,10 +108,10 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
                 .Select(post => new CaseCover.Seat(post.Role, post.Division, post.AskedFrom ?? post.Since, post.Until, false, post.AskedFrom is not null));
     }
 
-    /// <summary>Work beside cases that none of these people does in the caller's area.</summary>
+    /// <summary>The work other than cases that none of these people does in the caller's area.</summary>
     public async Task<List<OpeningLack>> Unstaffed(StaffRoll roll, IReadOnlyList<CaseCover.Member> members, CancellationToken ct)
     {
-        // The administrator of one county does not stand for the whole.
+        // An administrator of one county does not count for the whole area.
         var seats = members
             .SelectMany(member => member.Seats)
             .Where(seat =>
@@ -123,7 +123,7 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
         return [.. Beside.Where(work => !permissions.Contains(work.Duty)).Select(work => new OpeningLack(work.Title, work.Why, Import, Page, Permission.ManagePeople))];
     }
 
-    /// <summary>How many accounts of the caller's area hold a post that needs a person, and have none.</summary>
+    /// <summary>How many accounts of the caller's area hold a post that needs a registered person, but are not linked to one.</summary>
     public static int Loose(StaffRoll roll, IEnumerable<PlannedRow> rows) =>
         roll
             .Accounts.Except(rows.Where(row => row.IsGood).Select(row => row.Account).OfType<KnownAccount>())
@@ -151,7 +151,7 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
         var members = Members(roll, []);
         var units = Cover(roll, members);
         var best = Best(units);
-        // The first case can be one of the unit that is nearest to having everybody: only its gaps stop it.
+        // The first case can be handled by the unit with the fewest gaps, so only that unit's gaps block it.
         List<OpeningLack> lacks =
         [
             .. from need in Needed
@@ -180,7 +180,7 @@ internal sealed class CaseTeams(RegistryDb db, SignInDb signIn, IAssignmentBars 
                     AlsoStops = [.. Enum.GetValues<TrialStage>().Where(stage => stage > need.Stops && PartOf(stage) == need.Part)],
                 },
         ];
-        // One post that waits may be wanted for two parts.
+        // One post that awaits approval may be needed for two parts.
         lacks = [.. lacks.DistinctBy(lack => lack.Title)];
         if (best is { Missing: 0 } && units.FindAll(unit => unit.Missing > 0) is { Count: > 0 } others)
             lacks.Add(new($"{others.Count}个单位还不能独立办案", $"{Some(others)}的案件有环节没有人。", "查看缺谁", Page, Permission.ManagePeople));

@@ -5,7 +5,7 @@ using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Registry.Staffing;
 
-/// <summary>Holds the rows of a sheet of people against what is stored and against one another. Writes nothing.</summary>
+/// <summary>Checks the rows of a sheet of people against the stored data and against one another. Writes nothing.</summary>
 internal sealed class CheckPeople(StaffRoll roll, int warningDays)
 {
     private const int UnitsOffered = 4;
@@ -102,13 +102,13 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
         return null;
     }
 
-    // An empty cell leaves what is stored.
+    // An empty cell keeps the stored value.
     private Person PersonOf(PlannedRow row, string title, string phone, DateOnly? last)
     {
         var stored = row.Stored;
         var person = new Person
         {
-            // With the id of his account all that he did with it is his.
+            // A new person takes the person id of the existing account, so the account's past actions become that person's.
             Id = stored?.Id ?? row.Account?.PersonId ?? NewId.Make(),
             Name = stored?.Name ?? row.Name,
             OrganisationId = row.Unit?.Id ?? "",
@@ -200,7 +200,7 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
         return certificate;
     }
 
-    // Both days may stand in one cell.
+    // One cell may contain both the first and the last day.
     private static (DateOnly? From, DateOnly? To) Validity(Cells cells)
     {
         var from = cells.StartOfTerm(PeopleColumns.ValidTo) ?? cells.Day(PeopleColumns.ValidFrom);
@@ -210,10 +210,10 @@ internal sealed class CheckPeople(StaffRoll roll, int warningDays)
     private List<Role> RolesOf(PlannedRow row, string typed, string title)
     {
         var words = PostWords.Split(typed);
-        // The administrator of a small office comes into the register with his daily work, as his colleagues do.
+        // The administrator of a small office who is new to the register also gets the posts for daily work, like any colleague.
         var onlyAdministers =
             roll.SmallOffice && row.Stored is null && roll.PostsOf(row.Account?.PersonId).All(post => Accounts.Administrators.Contains(post.Role));
-        // An empty cell leaves what is stored, also that somebody has no account.
+        // An empty cell keeps the stored posts, and a stored person without an account stays without one.
         if (words is [PostWords.NoAccount] || (words.Length == 0 && !onlyAdministers && (row.Account is not null || row.Stored is not null)))
             return [];
         if (words.Length == 0)

@@ -4,7 +4,7 @@ using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Staffing;
 
-/// <summary>How far an enterprise is with its account.</summary>
+/// <summary>The state of an enterprise's account.</summary>
 internal enum EnterpriseAccountState
 {
     [Label("没有账号", Tone.Near)]
@@ -20,7 +20,7 @@ internal enum EnterpriseAccountState
 /// <summary>邀请企业. The security administrator may not read sources: of an enterprise he gets its name and county, and whether it has an account.</summary>
 internal static class InviteEnterprises
 {
-    /// <param name="AccountId">Of whoever signs for it.</param>
+    /// <param name="AccountId">The account of the person who signs for the enterprise.</param>
     internal sealed record Row(string Id, string Name, string Division, string DivisionName, EnterpriseAccountState State, string? AccountId, string? UserName);
 
     internal sealed record Request(IReadOnlyList<string> EnterpriseIds);
@@ -95,7 +95,7 @@ internal static class InviteEnterprises
         return slips;
     }
 
-    // The tabs depend on the accounts, which lie in another context.
+    // The tabs depend on the accounts, which are stored in another context.
     private static async Task<Tabbed<Enterprise>> Found(RegistryDb db, SignInDb signIn, CancellationToken ct)
     {
         var signers = await Signers(signIn, ct);
@@ -130,7 +130,7 @@ internal static class InviteEnterprises
             .Enterprises.AsNoTracking()
             .Where(e => e.MergedInto == null && e.State != EnterpriseState.Closed && (e.Kind == Enterprise.Ordinary || e.CreditCode != null));
 
-    // Of several, one who has chosen his password.
+    // The signing account of each enterprise. Of several, one whose owner has chosen a password is preferred.
     private static async Task<Dictionary<string, Signer>> Signers(SignInDb db, CancellationToken ct)
     {
         var found =

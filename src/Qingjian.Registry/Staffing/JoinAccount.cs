@@ -2,10 +2,10 @@ using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Registry.Staffing;
 
-/// <summary>关联人员: an account that belongs to nobody becomes that of a registered person, with its password, its posts and what it has done.</summary>
+/// <summary>关联人员: links an account that belongs to nobody to a registered person, with its password, its posts and its past actions.</summary>
 internal static class JoinAccount
 {
-    /// <param name="PersonId">Null takes a wrong joining back.</param>
+    /// <param name="PersonId">Null undoes a wrong link.</param>
     internal sealed record Request(string? PersonId);
 
     [Signals("people")]
@@ -43,7 +43,7 @@ internal static class JoinAccount
     {
         if (account.FormerPersonId is not { } former)
             return Refusal.Of("join-none", "这个账号不是后来关联的，没有可以撤销的关联。");
-        // What it submitted stays written under the person's id, so it could approve that itself afterwards.
+        // The account's submissions stay recorded under the person's id, so once unlinked it could approve them itself.
         if (await registry.AwaitsAnotherThan(account.PersonId, ct))
             return Refusal.Of(
                 "join-submitted",

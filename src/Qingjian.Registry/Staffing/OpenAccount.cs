@@ -5,9 +5,9 @@ namespace Qingjian.Registry.Staffing;
 /// <summary>开通账号: the account of a registered person.</summary>
 internal static class OpenAccount
 {
-    /// <param name="UserName">Of his account; null while he has none.</param>
+    /// <param name="UserName">The user name of the person's account; null while there is none.</param>
     /// <param name="Proposed">A user name that is free.</param>
-    /// <param name="Namesakes">Accounts in his name that belong to nobody.</param>
+    /// <param name="Namesakes">Accounts with the person's name that belong to nobody.</param>
     internal sealed record View(string? UserName, bool Disabled, IReadOnlyList<string> Posts, string Proposed, IReadOnlyList<Namesake> Namesakes);
 
     internal sealed record Namesake(string Id, string UserName);

@@ -3,7 +3,7 @@ using Qingjian.Registry.People;
 
 namespace Qingjian.Registry.Staffing;
 
-/// <summary>The columns of the sheet of people, and how five of them share the work of a county.</summary>
+/// <summary>The columns of the sheet of people, and an example of how five people share the work of a county.</summary>
 internal static class PeopleColumns
 {
     public const string Name = "姓名",

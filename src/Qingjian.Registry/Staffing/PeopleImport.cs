@@ -27,7 +27,7 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
 
     public async Task<CheckRow> Begin(IReadOnlyList<TemplateColumn> columns, bool changes, CancellationToken ct)
     {
-        // The rows are asked for in their order.
+        // The check is called for the rows in their order.
         var planned = new Queue<PlannedRow>(await Plan(ct));
         var titles = columns.Select(column => column.Title).ToList();
         return row =>
@@ -52,8 +52,8 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
         };
     }
 
-    // People and accounts lie in two contexts. The people go first and the rows leave the batch last: whatever breaks off between, the same rows are
-    // taken again and join what is there.
+    // People and accounts are stored in two contexts. The people are committed first and the rows leave the batch last, so after a failure in between the same
+    // rows are imported again and match what is already stored.
     public async Task<Outcome<(List<ImportRow> Left, List<PasswordSlip> Slips)>> Take(CancellationToken ct)
     {
         var rows = await Plan(ct);
@@ -135,7 +135,7 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
         return null;
     }
 
-    // Null where the row says what is stored.
+    // Adds or updates the person and the certificate. Returns the audit record, or null where the row equals the stored data.
     private AuditRecord? Register(PlannedRow row)
     {
         var (person, certificate) = (row.Person!, row.Certificate);
@@ -173,7 +173,7 @@ internal sealed class PeopleImport(RegistryDb db, SignInDb signIn, CaseTeams tea
             ];
     }
 
-    // Whether anything is written.
+    // Adds or updates an entity, and returns whether anything will be written.
     private bool Put<T>(T? stored, T planned)
         where T : class
     {

@@ -2,18 +2,18 @@ using Qingjian.Registry.Imports;
 
 namespace Qingjian.Registry.Staffing;
 
-/// <summary>人员名单和分工: the rows that wait in the caller's last import of people, and what taking them would mean for the parts of a case.</summary>
+/// <summary>人员名单和分工: the pending rows of the caller's last import of people, and how importing them would affect the staffing of the parts of a case.</summary>
 internal static class PeopleSheet
 {
-    /// <param name="BatchId">Of the import; null while no row waits.</param>
-    /// <param name="Version">Of the sheet; 0 while there is none.</param>
+    /// <param name="BatchId">Id of the import; null while no row is pending.</param>
+    /// <param name="Version">Version of the sheet; 0 while there is none.</param>
     /// <param name="Columns">Titles, in the order of the cells.</param>
-    /// <param name="Posts">Words of the posts.</param>
+    /// <param name="Posts">Names of the posts.</param>
     /// <param name="Units">Short names of the registered units.</param>
     /// <param name="Before">Who covers the parts of a case today.</param>
-    /// <param name="After">The same once the good rows are taken.</param>
-    /// <param name="Unstaffed">Work beside cases that nobody does then.</param>
-    /// <param name="Loose">Accounts that belong to nobody then.</param>
+    /// <param name="After">Who covers the parts once the valid rows are imported.</param>
+    /// <param name="Unstaffed">Work other than cases that nobody does after the import.</param>
+    /// <param name="Loose">Number of accounts that belong to nobody after the import.</param>
     internal sealed record View(
         string? BatchId,
         long Version,
@@ -30,10 +30,10 @@ internal static class PeopleSheet
         int Loose
     );
 
-    /// <param name="UserName">With which he will sign in; empty where he gets no account.</param>
+    /// <param name="UserName">The name with which the person will sign in; empty where the person gets no account.</param>
     internal sealed record RowView(int Number, string? Sheet, IReadOnlyList<string> Cells, string UserName, IReadOnlyList<PeopleRemark> Remarks);
 
-    /// <summary>What taking the good rows would write.</summary>
+    /// <summary>Counts of what importing the valid rows would write.</summary>
     /// <param name="Undated">New certificates without a first day, which count from today.</param>
     internal sealed record Sums(int Good, int NewPeople, int Certificates, int Undated, int NewAccounts, int KeptAccounts, int Posts);
 

@@ -3,16 +3,16 @@ using Qingjian.Registry.People;
 
 namespace Qingjian.Registry.Staffing;
 
-/// <summary>How much a remark on a row of the sheet of people weighs.</summary>
+/// <summary>The severity of a remark on a row of the sheet of people.</summary>
 internal enum PeopleRemarkKind
 {
-    /// <summary>The row waits until it is mended.</summary>
+    /// <summary>The row is not imported until it is corrected.</summary>
     Fault,
 
-    /// <summary>The row is taken, but somebody should look at it.</summary>
+    /// <summary>The row is imported, but somebody should look at it.</summary>
     Doubt,
 
-    /// <summary>Says what was made of the row.</summary>
+    /// <summary>Says how the row was interpreted.</summary>
     Note,
 }
 
@@ -22,7 +22,7 @@ internal sealed record PeopleFix(string Word, string Value);
 /// <param name="Column">Title of the column; empty for the whole row.</param>
 internal sealed record PeopleRemark(PeopleRemarkKind Kind, string Column, string Message, IReadOnlyList<PeopleFix> Fixes);
 
-/// <summary>A row of the sheet of people, with what taking it would write.</summary>
+/// <summary>A row of the sheet of people, with what importing it would write.</summary>
 internal sealed class PlannedRow(ImportRow row)
 {
     public ImportRow Row => row;
@@ -31,21 +31,21 @@ internal sealed class PlannedRow(ImportRow row)
 
     public required string Name { get; init; }
 
-    /// <summary>Of the certificate; empty for none.</summary>
+    /// <summary>The number of the certificate; empty for none.</summary>
     public required string Number { get; init; }
 
-    /// <summary>As typed, else that of his account, else a proposed one; empty where he gets no account.</summary>
+    /// <summary>The typed user name, else that of the person's account, else a proposed one; empty where the person gets no account.</summary>
     public required string UserName { get; set; }
 
-    /// <summary>What the row says of namesakes; null where nothing.</summary>
+    /// <summary>Whether the row says that it is the same person as a registered namesake; null where it does not say.</summary>
     public bool? IsSame { get; init; }
     public Organisation? Unit { get; set; }
 
-    /// <summary>The person whom the row joins; null for a new one.</summary>
+    /// <summary>The stored person whom the row updates; null for a new person.</summary>
     public Person? Stored { get; set; }
     public Certificate? StoredCertificate { get; set; }
 
-    /// <summary>The account that he has already.</summary>
+    /// <summary>The person's existing account.</summary>
     public KnownAccount? Account { get; set; }
 
     /// <summary>The person and his certificate as they will be.</summary>
@@ -55,10 +55,10 @@ internal sealed class PlannedRow(ImportRow row)
     /// <summary>Posts that he does not hold yet.</summary>
     public List<Role> Roles { get; } = [];
 
-    /// <summary>Those of them that will wait for the head's approval.</summary>
+    /// <summary>The new posts that will wait for the head's approval.</summary>
     public List<Role> Waiting { get; } = [];
 
-    /// <summary>What its cells were read as.</summary>
+    /// <summary>The result of parsing the row's cells.</summary>
     public CheckedRow? Read { get; set; }
 
     public bool OpensAccount => Account is null && Roles.Count > 0;

@@ -3,7 +3,7 @@ namespace Qingjian.Registry.Staffing;
 /// <summary>The posts that a bureau gives to its own people, and the words by which bureaus call them.</summary>
 internal static class PostWords
 {
-    /// <summary>Stands for a post where somebody gets a file and no account.</summary>
+    /// <summary>Entered in place of a post for somebody who gets a file but no account.</summary>
     public const string NoAccount = "不开账号";
 
     private static readonly (Role Role, string Word, string[] Same, string[] Titles)[] All =
@@ -37,7 +37,7 @@ internal static class PostWords
     public static Role? Named(string word) =>
         All.Where(post => post.Word == word || post.Same.Contains(word)).Select(post => (Role?)post.Role).FirstOrDefault();
 
-    /// <summary>The role that a bureau means by a word of its own. Whoever takes it says so.</summary>
+    /// <summary>The role that a bureau means by a job title of its own. Code that uses the result tells the user so.</summary>
     public static Role? Meant(string word) => All.Where(post => post.Titles.Contains(word)).Select(post => (Role?)post.Role).FirstOrDefault();
 
     public static string[] Split(string text) =>

@@ -44,7 +44,7 @@ internal sealed class StaffAccounts(RegistryDb db, Accounts accounts, FirstPassw
         return posts;
     }
 
-    // The administrators of the highest unit reach as far as the one who names them: an auditor has to see what he does.
+    // Administrators of the highest unit get the same area as the caller who appoints them, because an auditor has to see that caller's actions.
     private async Task<string> AreaOf(Organisation unit, Role role, CancellationToken ct)
     {
         var prefix = DivisionScope.Prefix(unit.Division);

@@ -8,8 +8,8 @@ namespace Qingjian.Registry.Staffing;
 /// <summary>An account without its secrets.</summary>
 internal sealed record KnownAccount(string Id, string UserName, string PersonId, string Name, bool Disabled);
 
-/// <summary>Units, people, certificates, accounts and posts as they are stored. It reaches beyond the caller's area, because numbers and user names are
-/// unique in the whole installation and people of the city act in its counties: whoever uses it lets out no more than the caller may know.</summary>
+/// <summary>Units, people, certificates, accounts and posts as they are stored. The roll reaches beyond the caller's area, because numbers and user names are
+/// unique in the whole installation and people of the city act in its counties. Code that uses it must reveal no more than the caller may know.</summary>
 internal sealed record StaffRoll(
     IReadOnlyDictionary<string, Organisation> Units,
     IReadOnlyDictionary<string, Person> People,
@@ -27,7 +27,7 @@ internal sealed record StaffRoll(
     /// <summary>Administrators may hold further posts.</summary>
     public bool SmallOffice { get; init; }
 
-    /// <summary>Whoever reads it.</summary>
+    /// <summary>The caller for whom the roll was loaded.</summary>
     public Caller Reader { get; init; } = Caller.Nobody;
 
     /// <summary>The units of the caller's area that have not closed, the higher first.</summary>
@@ -82,7 +82,7 @@ internal sealed class UserNames(IEnumerable<string> taken)
 
     public static async Task<UserNames> Read(SignInDb db, CancellationToken ct) => new(await db.Accounts.Select(a => a.UserName!).ToListAsync(ct));
 
-    /// <summary>Why a typed one will not do; null when it will.</summary>
+    /// <summary>Why a typed user name is invalid; null when it is valid.</summary>
     public static string? Fault(string name) =>
         name.Length is < 2 or > 50 || name.Any(symbol => char.IsWhiteSpace(symbol) || char.IsControl(symbol))
             ? "登录名应为2至50个字符，中间不能有空格。"
@@ -91,7 +91,7 @@ internal sealed class UserNames(IEnumerable<string> taken)
     /// <summary>王建国 is wjg, the next one wjg2.</summary>
     public string ForPerson(string name) => Free(Pinyin.Initials(name) is { Length: > 1 } initials ? initials : "yh", "");
 
-    /// <summary>Its credit code, which an enterprise knows; with -2 for a second plant.</summary>
+    /// <summary>An enterprise's user name is its credit code, which it knows; a second plant gets -2 added.</summary>
     public string ForEnterprise(string name, string? creditCode) => Free(creditCode ?? $"qy{string.Concat(Pinyin.Initials(name).Take(12))}", "-");
 
     private string Free(string stem, string joint)

@@ -5,7 +5,7 @@ using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Registry.Staffing;
 
-/// <summary>Brings people and enterprises to their accounts.</summary>
+/// <summary>Registers the services and endpoints that give people and enterprises their accounts.</summary>
 internal static class StaffingModule
 {
     public static IServiceCollection AddStaffing(this IServiceCollection services) =>

@@ -6,10 +6,10 @@ using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Registry.Staffing;
 
-/// <summary>Takes a sheet of people back, person by person: all that it did to somebody is undone, or all of it stays.</summary>
+/// <summary>Undoes an import of people, person by person: either all changes to a person are undone, or all of them stay.</summary>
 internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accounts)
 {
-    // Where the rooms name people who need not have done anything themselves.
+    // Columns in which the modules refer to people who need not have done anything themselves.
     private static readonly string[] Columns =
     [
         "person_id",
@@ -38,7 +38,7 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
     ];
     private static readonly string[] OwnTables = ["registry_account", "registry_post", "registry_certificate"];
 
-    /// <summary>What one taking made and changed of one person.</summary>
+    /// <summary>The records of one person that one import run created or changed.</summary>
     private sealed record Written(List<IKeepsHistory> Kept, List<Account> Accounts, List<Post> Posts, HashSet<string> New, DateTimeOffset At);
 
     /// <summary>Adds the trace of what is pending in both contexts.</summary>
@@ -68,7 +68,7 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
             );
     }
 
-    /// <param name="record">Makes the act of each commit; null for a preview.</param>
+    /// <param name="record">Creates the audit record of each commit; null for a preview.</param>
     public async Task Run(string importId, Func<AuditRecord>? record, UndoReport report, CancellationToken ct)
     {
         var traces = db.ImportTraces.Where(trace => trace.ImportId == importId).OrderByDescending(trace => trace.At).ThenByDescending(trace => trace.Id);
@@ -98,7 +98,7 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
             }
             if (audit is null)
                 continue;
-            // The accounts go first and the trace last: what breaks off between can be undone again.
+            // The accounts are committed first and the trace is removed last, so after a failure in between the undo can be repeated.
             if (ofAccounts.Count > 0)
                 await signIn.CommitAll(ofAccounts, ct);
             db.Remove(trace);
@@ -123,7 +123,7 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
         Written Of(string id) => people.TryGetValue(id, out var known) ? known : people[id] = new([], [], [], made, trace.At);
     }
 
-    // Somebody who was there before may go on with his old work: only the use of what the sheet gave him counts.
+    // Returns why a person's changes must stay, or null. A person who existed before may continue earlier work: only the use of what the sheet added counts.
     private async Task<string?> Stays(string id, Written written, bool named, CancellationToken ct)
     {
         if (!await db.People.AnyAsync(person => person.Id == id, ct))
@@ -154,7 +154,8 @@ internal sealed class UndoPeople(RegistryDb db, SignInDb signIn, Accounts accoun
         return given ? "导入以后另外登记了执法证或者开通了账号。" : null;
     }
 
-    // One that was there before the sheet and gave the person its id belongs to nobody again.
+    // Whether the person got an account after the import. An account that existed before the sheet and gave the person its id does not count: it just belongs
+    // to nobody again.
     private async Task<bool> WasGivenAccount(string id, DateTimeOffset at, Written written, CancellationToken ct) =>
         await signIn.Accounts.Where(account => account.PersonId == id).Select(account => account.Id).ToListAsync(ct) is [_, ..] his
         && written.Accounts.Count == 0

@@ -2,7 +2,8 @@ using Qingjian.Registry.People;
 
 namespace Qingjian.Registry.Staffing;
 
-/// <summary>Finds the stored person and account that a row means: by certificate, by user name, then by name and unit. In doubt it asks.</summary>
+/// <summary>Finds the stored person and account that a row means: by certificate, by user name, then by name and unit. When in doubt, it adds a question to the
+/// row.</summary>
 internal sealed class WhoIsMeant(StaffRoll roll)
 {
     private static readonly PeopleFix[] SameOrOther = [new("是同一人", PeopleColumns.Same), new("是另一人", PeopleColumns.Other)];
@@ -14,8 +15,8 @@ internal sealed class WhoIsMeant(StaffRoll roll)
     private readonly ILookup<string, Certificate> numbers = roll.Certificates.ToLookup(certificate => certificate.Number, StringComparer.OrdinalIgnoreCase);
     private readonly ILookup<string, Certificate> certificates = roll.Certificates.ToLookup(certificate => certificate.PersonId);
 
-    /// <param name="row">With its unit.</param>
-    /// <param name="isAlike">Whether a person has all else that the row says.</param>
+    /// <param name="row">The row, with its unit already set.</param>
+    /// <param name="isAlike">Whether a person matches the row's other details.</param>
     public void Find(PlannedRow row, Func<Person, bool> isAlike)
     {
         if (!ByCertificate(row) || !ByUserName(row) || (row.Stored is null && !ByName(row, isAlike)))
@@ -34,7 +35,7 @@ internal sealed class WhoIsMeant(StaffRoll roll)
             row.Doubt(PeopleColumns.UserName, $"已有同名账号{found.UserName}，连到此人的档案；口令和办过的事不变。");
     }
 
-    /// <summary>Rows that mean the same person, certificate or account all wait: taking the first would let the second overwrite it.</summary>
+    /// <summary>Rows that mean the same person, certificate or account are all held back, because the second would overwrite the first.</summary>
     public static void Doubles(IReadOnlyList<PlannedRow> rows)
     {
         foreach (var (same, places) in Twice(rows, row => row.Number))
@@ -104,7 +105,7 @@ internal sealed class WhoIsMeant(StaffRoll roll)
         var here = namesakes.FindAll(person => person.OrganisationId == row.Unit!.Id);
         if (row.IsSame == false)
         {
-            // The same sheet may come again.
+            // The same sheet may be imported again, and must not add the person twice.
             if (row.Number.Length == 0 && row.UserName.Length == 0 && here.FindAll(person => isAlike(person) && !certificates[person.Id].Any()) is [var again])
                 row.Stored = again;
             return true;

@@ -1,13 +1,13 @@
 namespace Qingjian.Registry.Stations;
 
-/// <summary>Stations fall into 256 shares by the last two signs of their enterprise's id. The store sums each share up, so a program finds what any node has
-/// written without fetching the others or opening their passwords.</summary>
+/// <summary>Stations are divided into 256 shares by the last two characters of their enterprise's id. The database sums up each share, so a program detects
+/// what any node has written without fetching the other shares or decrypting their passwords.</summary>
 internal static class StationShares
 {
     /// <summary>The share of a monitor or an outlet in SQL.</summary>
     public const string OfRow = "substr(enterprise_id, length(enterprise_id) - 1)";
 
-    // Few sources have a logger.
+    // Sums only outlets and enterprises that have a logger, which few sources do.
     private const string Sums = $"""
         SELECT {OfRow}, 'monitor', count(*), CAST(sum(version) AS BIGINT) FROM registry_monitor GROUP BY 1
         UNION ALL
@@ -18,7 +18,7 @@ internal static class StationShares
         WHERE id IN (SELECT enterprise_id FROM registry_monitor) GROUP BY 1
         """;
 
-    /// <summary>Versions only grow, and bindings carry none: every act that touches one also writes its monitor.</summary>
+    /// <summary>Versions only grow, and bindings carry none: every action that touches a binding also writes its monitor.</summary>
     internal sealed record Stamp(string Share, string Table, long Rows, long Versions);
 
     public static string Of(string enterpriseId) => enterpriseId[Math.Max(0, enterpriseId.Length - 2)..];

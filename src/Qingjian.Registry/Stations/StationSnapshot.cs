@@ -57,7 +57,7 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
         return ReloadIfChanged(ct);
     }
 
-    /// <summary>After an act on one source: reads its stations, and asks the store nothing about the others.</summary>
+    /// <summary>After an action on one source: reads its stations, without querying the database for the others.</summary>
     public async Task RefreshOf(string enterpriseId, CancellationToken ct)
     {
         await mutex.WaitAsync(ct);
@@ -66,7 +66,7 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
             if (await stored.OfEnterprise(enterpriseId, ct) is not { Count: > 0 } read)
                 return;
             table = Make(Replace([], read), table.Others, table.Generation + 1);
-            // Its share is read once more at the next look: an undone import may bring the old sums back.
+            // Marks the share as changed so that the next check reads it again: an undone import may bring the old sums back.
             stamps.Own.Add(new(StationShares.Of(enterpriseId), "", 0, 0));
         }
         finally
@@ -104,7 +104,7 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
         }
     }
 
-    // Each keeps its place in the list. Of the shares that were read whole, one that did not come is gone.
+    // Merges reloaded stations into the list, each in its old position. A station of a fully reloaded share that was not returned is removed.
     private List<Station> Replace(HashSet<string> shares, List<Station> read)
     {
         var (fresh, all) = (read.ToDictionary(station => station.MonitorId), new List<Station>(All.Count + read.Count));
@@ -119,7 +119,7 @@ internal sealed class StationSnapshot(IServiceScopeFactory scopes, MainDatabase 
     {
         var byMn = new Dictionary<string, Station>(stations.Count + others.Count, StringComparer.OrdinalIgnoreCase);
         var byOutlet = new Dictionary<string, Station[]>(stations.Count);
-        // Two nodes may give away one MN in the same moment: the enterprise keeps it.
+        // Two nodes may assign one MN at the same moment; the enterprise's logger then wins.
         foreach (var station in stations.Concat(others))
             if (byMn.TryAdd(station.Mn, station))
                 foreach (var binding in station.Bindings)

@@ -4,7 +4,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Registry.Stations;
 
-/// <summary>Fills the snapshot before the gateway opens its port, then looks for what other nodes changed: when they tell, and now and then.</summary>
+/// <summary>Fills the snapshot before the gateway opens its port, then reloads what other nodes changed, both on their notifications and
+/// periodically.</summary>
 internal sealed class StationWatch(
     StationSnapshot stations,
     Node node,
@@ -16,7 +17,7 @@ internal sealed class StationWatch(
 {
     public Task StartingAsync(CancellationToken ct) => stations.Reload(ct);
 
-    // A program of a cluster may have waited for its name since then, and its gateway opens next.
+    // A program of a cluster may have waited for its name since the first load, and its gateway opens next.
     public override async Task StartAsync(CancellationToken ct)
     {
         if (node.Clustered)

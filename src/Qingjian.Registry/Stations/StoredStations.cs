@@ -49,7 +49,7 @@ internal sealed class StoredStations(MainDatabase database, SecretBox secrets, I
             values
         );
         var former = retired.ToLookup(row => row.MonitorId, row => row.Key);
-        // Opened when the connection is given back: a key that is not yet known takes one of its own.
+        // Secrets are decrypted after the connection is released, because loading a key that is not yet known needs a connection of its own.
         return monitors.ConvertAll(row =>
         {
             var (password, key) = (Open(row.Password, row.Station.Mn, "password"), Open(row.Key, row.Station.Mn, "encryption key"));
@@ -112,7 +112,7 @@ internal sealed class StoredStations(MainDatabase database, SecretBox secrets, I
             row.DayOrNull(7)
         );
 
-    // Null when it does not open.
+    // Decrypts a secret; null when it cannot be decrypted.
     private string? Open(string? sealedText, string mn, string what)
     {
         if (sealedText is null)

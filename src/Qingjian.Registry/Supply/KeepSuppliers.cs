@@ -4,7 +4,7 @@ using Qingjian.Registry.Places;
 
 namespace Qingjian.Registry.Supply;
 
-/// <summary>接入平台: give a platform its key, and end it.</summary>
+/// <summary>接入平台: issues a key to a platform, and ends it.</summary>
 internal static class KeepSuppliers
 {
     internal sealed record Row(
@@ -22,14 +22,14 @@ internal static class KeepSuppliers
         bool Ended
     );
 
-    /// <param name="Kinds">Codes of the kinds of entry that it may bring and read.</param>
-    /// <param name="Days">How long the key holds, 1 to <see cref="LongestKey"/>.</param>
+    /// <param name="Kinds">Codes of the kinds of entry that the platform may send and read.</param>
+    /// <param name="Days">How long the key is valid, 1 to <see cref="LongestKey"/>.</param>
     internal sealed record Form([FormField("平台名称", MaxLength = 50)] string Name, string Division, string Origin, IReadOnlyList<string> Kinds, int Days);
 
     /// <param name="Key">Shown once.</param>
     internal sealed record Made(string Id, string Key);
 
-    /// <summary>What a platform may be given: an administrator reads no sources.</summary>
+    /// <summary>The origins and kinds that a platform may be given. They are offered here because an administrator cannot read sources.</summary>
     [StableSchema("EntryCodes")]
     internal sealed record Offer(IReadOnlyList<Offer.Kind> Origins, IReadOnlyList<Offer.Kind> Kinds)
     {
@@ -45,7 +45,7 @@ internal static class KeepSuppliers
             )
         );
 
-    /// <summary>Most days that a key may hold: three years.</summary>
+    /// <summary>The most days that a key may be valid: three years.</summary>
     private const int LongestKey = 1095;
 
     public static void Map(RouteGroupBuilder suppliers)

@@ -1,6 +1,7 @@
 namespace Qingjian.Registry.Supply;
 
-/// <summary>接入平台: another platform that brings entries by itself, with a key of its own. What it brings bears its origin, whatever it says.</summary>
+/// <summary>接入平台: another platform that sends entries automatically, with a key of its own. Its entries always get its registered origin, whatever it
+/// sends.</summary>
 internal sealed class Supplier : IDivisionScoped
 {
     public required string Id { get; init; }
@@ -12,7 +13,7 @@ internal sealed class Supplier : IDivisionScoped
     /// <summary>Code of the origin in <c>law/source-entries</c>.</summary>
     public required string Origin { get; init; }
 
-    /// <summary>Kinds of entry that it may bring and read.</summary>
+    /// <summary>Kinds of entry that the platform may send and read.</summary>
     public required IReadOnlyList<string> Kinds { get; init; }
 
     /// <summary>SHA-256 of the key.</summary>
@@ -22,6 +23,6 @@ internal sealed class Supplier : IDivisionScoped
     public DateTimeOffset EndsAt { get; set; }
     public DateTimeOffset? LastAt { get; set; }
 
-    /// <summary>Entries it has added or changed.</summary>
+    /// <summary>Number of entries that the platform has added or changed.</summary>
     public int Brought { get; set; }
 }

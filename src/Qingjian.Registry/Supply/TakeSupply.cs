@@ -6,19 +6,20 @@ using Qingjian.Registry.Sources;
 
 namespace Qingjian.Registry.Supply;
 
-/// <summary>What another platform sends and reads, by its key. Sent twice it changes nothing; one wrong entry keeps no other back.</summary>
+/// <summary>The endpoints through which another platform sends and reads entries with its key. Sending an entry twice changes nothing, and one invalid entry
+/// does not block the others.</summary>
 internal static class TakeSupply
 {
-    /// <summary>Entries of one call.</summary>
+    /// <summary>The most entries in one call.</summary>
     private const int Max = 500;
 
     /// <param name="CreditCode">统一社会信用代码 of the source.</param>
     /// <param name="Kind">Code of the kind of entry.</param>
     /// <param name="Answers">Texts by code of the field.</param>
-    /// <param name="From">First Beijing day on which it holds.</param>
+    /// <param name="From">First Beijing day on which the entry is valid.</param>
     /// <param name="Until">Last day.</param>
     /// <param name="PermitNo">排污许可证编号: says which plant is meant where the company has several.</param>
-    /// <param name="Plant">Name of the plant, to the same end.</param>
+    /// <param name="Plant">Name of the plant, which serves the same purpose as the permit number.</param>
     [StableSchema("EntryRequest")]
     internal sealed record Sent(
         string CreditCode,
@@ -112,7 +113,7 @@ internal static class TakeSupply
             live.Raise("sources");
         return results;
 
-        // What is not sent stays; what is sent empty is emptied.
+        // A field that is not sent keeps its value; a field that is sent empty is cleared.
         string Put(Entry made, Sent one, EntryKind kind)
         {
             if (!known.TryGetValue((made.EnterpriseId, made.Kind, made.Name), out var row))
@@ -171,7 +172,7 @@ internal static class TakeSupply
             );
     }
 
-    // From here on the platform is the caller, and sees its area alone.
+    // Authenticates the platform by its key and makes it the caller, limited to its own area.
     private static async Task<Outcome<Supplier>> Known(HttpContext http, CallerContext caller, RegistryDb db, CancellationToken ct)
     {
         if (await Holder(http, db, ct) is { } supplier)

@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.ThirdParties;
 
-/// <summary>Who can be named today and who is barred; ends a bar whose time is over.</summary>
+/// <summary>Answers which service bodies can be chosen today and which are barred, and ends bars that have expired.</summary>
 [Job("第三方机构禁用期满解除")]
 internal sealed class Barred(RegistryDb db, Workflow<ThirdParty> workflow) : IThirdParties, IRecurringJob
 {
@@ -27,7 +27,7 @@ internal sealed class Barred(RegistryDb db, Workflow<ThirdParty> workflow) : ITh
     {
         var bodies = await db.ThirdParties.AsNoTracking().ToListAsync(ct);
         var ids = bodies.ToDictionary(p => UserInput.NameKey(p.Name), p => p.Id);
-        // Who bears a name now counts before who bore it.
+        // A current name takes precedence over another body's former name.
         foreach (var body in bodies)
         foreach (var name in body.FormerNames)
             ids.TryAdd(UserInput.NameKey(name), body.Id);

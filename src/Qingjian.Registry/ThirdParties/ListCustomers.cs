@@ -3,23 +3,24 @@ using Qingjian.Registry.Law;
 
 namespace Qingjian.Registry.ThirdParties;
 
-/// <summary>服务的企业, and what stands on record against each: where one customer's data are false, the others are looked at too.</summary>
+/// <summary>服务的企业: the customers of a service body, with the deeds on record against each. Where one customer's data are false, the others are checked
+/// too.</summary>
 internal static class ListCustomers
 {
     private static readonly string[] Kinds = ["false-data", "exceedance", "penalty"];
 
     private const int HitDays = 90;
 
-    // Beyond so many customers it is quicker to ask about all sources than to name them in each query.
+    // Above this many customers, querying all sources is faster than listing their ids in each query.
     private const int MaxNamed = 10_000;
 
     /// <summary>The hits of one model at a customer.</summary>
-    /// <param name="Path">Console address of exactly these.</param>
+    /// <param name="Path">Console address of exactly these hits.</param>
     internal sealed record ModelHits(string Model, int Count, string Path);
 
-    /// <param name="Service">What it does there.</param>
+    /// <param name="Service">The service that the body provides to this customer.</param>
     /// <param name="Deeds">On record in the last two years.</param>
-    /// <param name="Hits">Of the last <see cref="HitDays"/> days; none for whoever may not read clues.</param>
+    /// <param name="Hits">Model hits of the last <see cref="HitDays"/> days; empty for a caller who may not read clues.</param>
     internal sealed record Customer(string Id, string Name, string Division, string Service, IReadOnlyList<Deed> Deeds, IReadOnlyList<ModelHits> Hits);
 
     public static async Task<Outcome<List<Customer>>> Handle([ById<RegistryDb>] ThirdParties.ThirdParty body, RegistryDb db, EntryLaw law, IEnumerable<IConduct> rooms, CancellationToken ct)
@@ -67,7 +68,7 @@ internal static class ListCustomers
                 e.Division,
             })
             .ToListAsync(ct);
-        // Those with something on record first.
+        // Customers with deeds on record come first.
         return found
                 .Where(e => services.Contains(e.Id))
                 .Select(e => new Customer(

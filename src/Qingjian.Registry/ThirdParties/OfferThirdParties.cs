@@ -3,7 +3,7 @@ namespace Qingjian.Registry.ThirdParties;
 /// <summary>Service bodies to choose from wherever a form names one.</summary>
 internal static class OfferThirdParties
 {
-    /// <param name="Barred">It cannot be chosen now.</param>
+    /// <param name="Barred">The body is barred and cannot be chosen now.</param>
     internal sealed record Offer(string Id, string Name, string Services, bool Barred);
 
     public static async Task<Ok<List<Offer>>> Handle(RegistryDb db, CancellationToken ct) =>

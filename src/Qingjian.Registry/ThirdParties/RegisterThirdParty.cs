@@ -31,7 +31,7 @@ internal static class RegisterThirdParty
         return new Made(body.Id);
     }
 
-    /// <summary>Fills the row from a form; says what does not fit.</summary>
+    /// <summary>Fills the row from a form, or returns the refusal for invalid input.</summary>
     internal static async Task<Refusal?> Put(ThirdParty row, Request form, RegistryDb db, CancellationToken ct)
     {
         string? code = null;

@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.ThirdParties;
 
-/// <summary>查看联系方式 of a service body: who looks at the whole number says why, and the trail keeps it.</summary>
+/// <summary>查看联系方式 of a service body: whoever views the whole number gives a reason, which the audit log records.</summary>
 internal static class ShowContact
 {
     public static async Task<Outcome<Contact>> Handle(string id, ContactAsked asked, RegistryDb db, CancellationToken ct)

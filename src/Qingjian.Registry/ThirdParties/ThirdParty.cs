@@ -9,14 +9,14 @@ internal enum ThirdPartyState
     Barred,
 }
 
-/// <summary>第三方环保服务机构: a body that monitors, maintains devices or assesses for enterprises. A barred one can be named in no form of the whole
-/// house.</summary>
+/// <summary>第三方环保服务机构: a body that monitors, maintains devices or assesses for enterprises. A barred body cannot be named in any form of the
+/// installation.</summary>
 internal sealed class ThirdParty : IStateful<ThirdPartyState>, IInstallationWide, IWithdrawable
 {
     public required string Id { get; init; }
     public required string Name { get; set; }
 
-    /// <summary>Names it bore before: what was entered under them still means it.</summary>
+    /// <summary>The body's former names; entries made under them still refer to it.</summary>
     public IReadOnlyList<string> FormerNames { get; set; } = [];
     public IEnumerable<string> Names => [Name, .. FormerNames];
     public string? CreditCode { get; set; }
@@ -56,5 +56,5 @@ internal static class ThirdPartyStateMachine
         .SystemAction<StateChange<ThirdParty, EndOfBar>, EndOfBar>("expire", "禁入期满", Transition.From(ThirdPartyState.Barred).To(ThirdPartyState.Registered));
 }
 
-/// <summary>Asks nothing: the time is over.</summary>
+/// <summary>The empty request of the action that ends an expired bar.</summary>
 internal sealed record EndOfBar;

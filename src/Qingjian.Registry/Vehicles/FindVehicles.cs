@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Vehicles;
 
-/// <summary>Vehicles in the search of the whole house, by the beginning of their plate.</summary>
+/// <summary>Finds vehicles for the global search, by the beginning of their plate.</summary>
 internal sealed class FindVehicles(RegistryDb db) : ISourceSearch
 {
     public int Order => 40;

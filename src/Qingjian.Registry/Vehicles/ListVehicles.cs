@@ -2,13 +2,13 @@ using Qingjian.Registry.Places;
 
 namespace Qingjian.Registry.Vehicles;
 
-/// <summary>移动源: by the beginning of a plate; without one, those that failed their last inspection.</summary>
+/// <summary>移动源: lists vehicles by the beginning of their plate; without a search text, those that failed their last inspection.</summary>
 internal static class ListVehicles
 {
-    /// <summary>Beyond this nobody turns pages, and counting millions would take seconds.</summary>
+    /// <summary>The count stops here: nobody pages further, and counting millions would take seconds.</summary>
     private const int MaxCounted = 1_000;
 
-    /// <param name="Owner">The first letter of a person's name; organisations whole.</param>
+    /// <param name="Owner">The first character of a person's name; an organisation's full name.</param>
     internal sealed record Row(
         string Id,
         string Division,
@@ -80,12 +80,12 @@ internal static class ListVehicles
         var rows = db.Vehicles.AsNoTracking().InDivision(query.Division).OrderBy(v => v.Plate);
         if (PlateText.Normalise(query.Text ?? "") is not { Length: > 0 } begin)
             return every ? rows : rows.Where(v => v.Passed == false);
-        // A range uses the key where a pattern would read everything.
+        // A range query uses the primary key, whereas a pattern would scan the table.
         var end = begin + '\uffff';
         return rows.Where(v => string.Compare(v.Plate, begin) >= 0 && string.Compare(v.Plate, end) < 0);
     }
 
-    /// <summary>王某某: the first letter of a person's name; organisations whole.</summary>
+    /// <summary>Masks a person's name after its first character (王某某); an organisation's name is shown in full.</summary>
     internal static string ShownOwner(string owner) => owner.Length is > 1 and <= 4 ? owner[0] + new string('某', owner.Length - 1) : owner;
 
     private static Row Show(Vehicle v, Divisions divisions) =>

@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.Vehicles;
 
-/// <summary>移动源: a vehicle or a piece of non-road machinery, by its plate. A city has millions, so they lie beside the sources and are found by the
-/// beginning of the plate.</summary>
+/// <summary>移动源: a vehicle or a piece of non-road machinery, keyed by its plate. A city has millions, so they are stored apart from the sources and found by
+/// the beginning of the plate.</summary>
 [StoredName("registry.vehicle")]
 internal sealed class Vehicle : IDivisionScoped, IKeepsHistory
 {
@@ -9,7 +9,7 @@ internal sealed class Vehicle : IDivisionScoped, IKeepsHistory
     /// 陕H12345（小型汽车）.</summary>
     public required string Plate { get; init; }
 
-    /// <summary>号牌种类 or the colour of the plate; empty where no list has said.</summary>
+    /// <summary>号牌种类 or the colour of the plate; empty where no imported list gave it.</summary>
     public string PlateKind { get; set; } = "";
     public required string Division { get; set; }
 
@@ -61,7 +61,7 @@ internal static partial class PlateText
     /// <summary>The kind that stands in brackets behind a number; empty for none.</summary>
     public static string KindIn(string typed) => KindBehind().Match(UserInput.Narrow(typed)).Groups["kind"].Value;
 
-    /// <summary>One word for the name, the code (GA/T 16.7) and the colour of a kind of plate.</summary>
+    /// <summary>Converts the name, the code (GA/T 16.7) or the colour of a kind of plate to one standard word.</summary>
     public static string KindOf(string typed) =>
         KindEnding().Replace(string.Concat(UserInput.NameKey(typed).Where(char.IsLetterOrDigit)), "") switch
         {
@@ -72,7 +72,7 @@ internal static partial class PlateText
             var other => other,
         };
 
-    // 陕H1234（挂） is a number.
+    // In 陕H1234（挂） the brackets are part of the number, not a kind.
     [GeneratedRegex(@"(?<=\w{5}\s*)\((?![挂学警港澳领使]\))(?<kind>[^()]+)\)$")]
     private static partial Regex KindBehind();
 

@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Vehicles;
 
-/// <summary>One vehicle by hand, checked as a row of a list is.</summary>
+/// <summary>Enters or removes one vehicle by hand; an entry gets the same checks as a row of an import.</summary>
 internal static class VehicleActions
 {
     internal sealed record Request(

@@ -59,7 +59,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
         var numbers = new Dictionary<string, List<(string Key, string Kind)>>();
         return await Task.FromResult<CheckRow>(Check);
 
-        // The key of the row's vehicle among those of its number, stored or earlier in the list.
+        // The key of the row's vehicle among the vehicles with the same number, stored or earlier in the list.
         string KeyOf(string number, string kind, List<Vehicle> stored, Cells cells)
         {
             var same = numbers[number] = numbers.GetValueOrDefault(number) ?? stored.ConvertAll(each => (each.Plate, PlateText.KindOf(each.PlateKind)));
@@ -74,7 +74,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
             return same[at >= 0 ? at : ^1].Key;
         }
 
-        // One vehicle may stand in several rows, each with another inspection.
+        // One vehicle may appear in several rows, each with a different inspection.
         string? Again(string plate, Cells cells, ImportRow row)
         {
             var rows = seen[plate] = seen.GetValueOrDefault(plate, []);
@@ -139,13 +139,14 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
                 differences = Differences(known, division, registered, cells, columns);
             if (differences.Count > 0 && !changes)
                 cells.Fault(Plate, $"{plate}已经登记，内容不同；要按文件更改，请勾选“更改已登记的内容”。");
-            // Who fails comes back to the station until he passes, also where a list has the latest first.
+            // A vehicle that fails returns to the station until it passes, so a pass supersedes a failure of the same visit, even where a list has the latest
+            // first.
             var visit = (plate, on, cells.Text(Station));
             var outdone = passed == false && passes.Contains(visit);
             if (passed == true && cells.IsGood)
                 passes.Add(visit);
             var one = cells.Close(Titles, () => Take(plate, division, registered, on, passed, outdone, cells, known is not null, ct));
-            // A new inspection of a known vehicle is something new, though it changes nothing else.
+            // A new inspection of a known vehicle counts as new data, even if nothing else changes.
             if (differences.Count > 0)
                 return one with { Changes = differences };
             var nothingNew =
@@ -157,14 +158,14 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
         }
     }
 
-    // A row that names no station, as those of an export, is about whichever made the inspection.
+    // A row that names no station, like the rows of an export, matches an inspection by any station.
     private Task<bool> HasCheck(string plate, DateOnly on, bool passed, Cells cells, CancellationToken ct)
     {
         var station = cells.Text(Station);
         return db.VehicleChecks.AnyAsync(c => c.Plate == plate && c.On == on && c.Passed == passed && (station == "" || c.Station == station), ct);
     }
 
-    // A blank cell takes nothing away.
+    // A blank cell keeps the stored value.
     private List<CellChange> Differences(Vehicle known, string division, DateOnly? registered, Cells cells, IReadOnlyList<TemplateColumn> columns)
     {
         (string Title, string From, string To)[] pairs =
@@ -199,7 +200,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
         return at < 0 ? typed : $"国{"一二三四五六"[at]}";
     }
 
-    // An exported list shows the first letter of a person's name; brought back, it says nothing new.
+    // An export masks a person's name; when the masked name is imported again, the stored name is kept.
     private static string OwnerOf(Cells cells, string known) => cells.Optional(Owner) is { } typed && typed != ListVehicles.ShownOwner(known) ? typed : known;
 
     public Task Taken(CancellationToken ct)
@@ -223,7 +224,7 @@ internal sealed class VehicleImport(RegistryDb db, IDivisions divisions, PlaceCh
         var row = known ? await db.Vehicles.SingleAsync(v => v.Plate == plate, ct) : db.Vehicles.Local.FindEntry(plate)?.Entity;
         if (row is null)
             db.Add(row = new() { Plate = plate, Division = division });
-        // A blank cell takes nothing away.
+        // A blank cell keeps the stored value.
         row.Division = division;
         row.PlateKind = row.PlateKind.Length > 0 ? row.PlateKind : KindOf(cells) ?? "";
         row.Kind = cells.Optional(Kind) ?? row.Kind;

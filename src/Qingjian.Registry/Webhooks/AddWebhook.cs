@@ -3,10 +3,10 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Webhooks;
 
-/// <summary>新建推送. Its key and area never change. It is told of what happens from now on.</summary>
+/// <summary>新建推送. A subscription's key and area never change. It receives the events that happen from now on.</summary>
 internal static class AddWebhook
 {
-    /// <param name="Division">Code of its area: that of the key, or one below.</param>
+    /// <param name="Division">Code of the subscription's area: that of the key, or one below it.</param>
     internal sealed record Request(
         [FormField("接口密钥")] string KeyId,
         [FormField("接收地址", MaxLength = ChangeWebhook.LongestUrl, Example = ChangeWebhook.ExampleUrl)] string Url,
@@ -14,7 +14,7 @@ internal static class AddWebhook
         [FormField("数据范围")] string Division
     );
 
-    /// <param name="Secret">Shown this once.</param>
+    /// <param name="Secret">The signing secret, which is shown only this once.</param>
     internal sealed record Added(string Id, string Secret);
 
     public static async Task<Outcome<Added>> Handle([Validated] Request request, RegistryDb db, Workflow<Webhook> workflow, ChangeWebhook change, IDivisions divisions, StepFeed steps, SecretBox box, CancellationToken ct)

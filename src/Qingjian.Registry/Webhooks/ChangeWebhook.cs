@@ -3,7 +3,8 @@ using Qingjian.Registry.People.SignIn.Keys;
 
 namespace Qingjian.Registry.Webhooks;
 
-/// <summary>修改: where it is told, and of what. What waits goes to the new address at once; the secret is never sent, so it stays.</summary>
+/// <summary>修改: changes the address and the kinds of event of a subscription. Pending deliveries go to the new address at once; the secret is never sent, so it
+/// stays the same.</summary>
 internal sealed class ChangeWebhook(RegistryDb db, WebhookLine line, IEnumerable<WebhookKind> known) : EntityAction<Webhook, ChangeWebhook.Request>
 {
     public const int LongestUrl = 500;
@@ -39,7 +40,7 @@ internal sealed class ChangeWebhook(RegistryDb db, WebhookLine line, IEnumerable
         return null;
     }
 
-    // The host alone: receivers put keys of their own into path and query.
+    // The description gives only the host, because receivers put keys of their own into the path and query.
     public string Words(Webhook hook) =>
         $"发往 {new Uri(hook.Url).Authority}：{string.Join('、', known.Where(kind => hook.Kinds.Contains(kind.Code)).Select(kind => kind.Word))}";
 }

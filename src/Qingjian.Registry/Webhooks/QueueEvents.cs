@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Webhooks;
 
-/// <summary>Makes deliveries of what happened. The trail says for whom, and how many.</summary>
+/// <summary>Creates webhook deliveries from events. The audit log records for whom, and how many.</summary>
 internal sealed class QueueEvents(RegistryDb db, StepFeed feed, IServiceScopeFactory scopes, IConfiguration settings) : IWebhooks
 {
     private const int MaxLookedAt = 1_000;
@@ -19,14 +19,15 @@ internal sealed class QueueEvents(RegistryDb db, StepFeed feed, IServiceScopeFac
         await Keep([.. made], ct);
     }
 
-    /// <summary>Queues the next steps of things for one subscription. The place in the log moves afterwards: cut off in between, they are read again.</summary>
-    /// <returns>Whether there was anything to look at.</returns>
+    /// <summary>Queues the next history entries of entities for one subscription. The position in the log advances afterwards: after an interruption in
+    /// between, the entries are read again.</summary>
+    /// <returns>Whether there were any new log entries to read.</returns>
     public async Task<bool> Steps(Webhook hook, CancellationToken ct)
     {
         var until = Math.Min(hook.ReadUpTo + MaxLookedAt, await feed.Length(ct));
         if (until <= hook.ReadUpTo)
             return false;
-        // Read as its key would: within the area, and bound by seals.
+        // Reads with the rights of the subscription's key: within its area, and restricted by seals.
         await using var reader = scopes.CreateAsyncScope();
         var area = DivisionScope.Prefix(hook.Division);
         reader.ServiceProvider.GetRequiredService<CallerContext>().Current = new(

@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Webhooks;
 
-/// <summary>重发: the same delivery under the same id, with all its attempts. One that waits for its next attempt waits no longer.</summary>
+/// <summary>重发: sends a delivery again under the same id, with its attempts reset. A delivery that is waiting for its next attempt is sent at once.</summary>
 internal static class ResendDelivery
 {
     public static async Task<Refusal?> Handle(string id, string delivery, RegistryDb db, LiveSignals live, CancellationToken ct)

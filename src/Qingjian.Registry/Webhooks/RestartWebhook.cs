@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Webhooks;
 
-/// <summary>重新启用: goes on with the delivery at which it was given up, or behind it where the receiver will never take that one.</summary>
+/// <summary>重新启用: resumes a subscription with the delivery that failed, or after it if the receiver will never accept that one.</summary>
 internal sealed class RestartWebhook(RegistryDb db) : EntityAction<Webhook, RestartWebhook.Request>
 {
     internal sealed record Request(

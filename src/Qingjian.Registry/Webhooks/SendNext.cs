@@ -1,13 +1,13 @@
 namespace Qingjian.Registry.Webhooks;
 
-/// <summary>One attempt for one subscription. Its events leave in their order, so while one waits to be tried again the others wait behind it, and a
-/// receiver that is down is asked ten times in a day, however much happens.</summary>
+/// <summary>Makes one delivery attempt for one subscription. Its events are sent in order, so while one waits for a retry the others wait behind it, and a
+/// receiver that is down is called ten times in a day, however many events occur.</summary>
 internal sealed class SendNext(RegistryDb db, WebhookLine line, Workflow<Webhook> workflow, LiveSignals live)
 {
     /// <summary>Seconds after each failed attempt but the last: together 24 hours.</summary>
     private static readonly int[] Waits = [10, 50, 240, 1_500, 5_400, 10_800, 18_000, 21_600, 28_800];
 
-    // Twice the longest time to answer.
+    // How long an attempt claims a delivery: twice the longest response timeout.
     private static readonly TimeSpan Claim = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan LongestAskedWait = TimeSpan.FromHours(1);
 
@@ -19,14 +19,14 @@ internal sealed class SendNext(RegistryDb db, WebhookLine line, Workflow<Webhook
             delivery = await db.WaitingFor(hook.Id).FirstOrDefaultAsync(ct);
         if (delivery is null)
             return false;
-        // A worker that has lost its lease may not know it yet: whoever moves the next moment first has the delivery.
+        // A worker that has lost its lease may not know it yet, so the delivery belongs to whichever worker first moves its next attempt time.
         var (now, row) = (db.Now, db.Deliveries.Where(d => d.Position == delivery.Position));
         DateTimeOffset? claimed = now + Claim;
         var due = row.Where(d => d.State == WebhookDeliveryState.Waiting && (d.NextAt == null || d.NextAt <= now));
         if (delivery.NextAt > now || await due.ExecuteUpdateAsync(set => set.SetProperty(d => d.NextAt, claimed), ct) == 0)
             return false;
 
-        // Since it was queued, its case may have been sealed or its kind given up.
+        // Since the delivery was queued, its case may have been sealed or its kind unsubscribed.
         if (delivery.Kind != WebhookDelivery.Test && (!hook.Kinds.Contains(delivery.Kind) || await db.IsSealedFrom(delivery.ObjectId, hook.KeyId, ct)))
             return await row.ExecuteDeleteAsync(ct) > 0;
 
@@ -62,7 +62,8 @@ internal sealed class SendNext(RegistryDb db, WebhookLine line, Workflow<Webhook
         }
     }
 
-    // One commit, so that nothing is passed over unnoticed. Where somebody paused it meanwhile nothing is written, and the attempt is made again later.
+    // Fails the delivery and stops the subscription in one commit, so that no delivery is skipped unnoticed. If somebody paused the subscription meanwhile,
+    // nothing is written and the attempt is made again later.
     private async Task GiveUp(string id, WebhookDelivery delivery, string why, CancellationToken ct)
     {
         var hook = await db.Webhooks.SingleAsync(each => each.Id == id, ct);

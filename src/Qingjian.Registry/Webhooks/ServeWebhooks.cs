@@ -3,8 +3,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Registry.Webhooks;
 
-/// <summary>Serves all subscriptions beside each other, so that a slow receiver holds up nobody else; one worker of the house does it. A delivery that was
-/// under way when its program died is sent again: a receiver may get one twice, under the same id.</summary>
+/// <summary>Serves all subscriptions in parallel, so that a slow receiver holds up nobody else; one worker of the installation does this. A delivery that was
+/// under way when its process died is sent again: a receiver may get it twice, under the same id.</summary>
 internal sealed partial class ServeWebhooks(IServiceScopeFactory scopes, Node node, Leases leases, ClockHold hold, ILogger<ServeWebhooks> log)
     : BackgroundService
 {
@@ -25,7 +25,7 @@ internal sealed partial class ServeWebhooks(IServiceScopeFactory scopes, Node no
         await UnderWay();
     }
 
-    /// <summary>Does all that is due now, and ends when it is through.</summary>
+    /// <summary>Sends everything that is due now, and returns when that is done.</summary>
     public async Task Step(CancellationToken ct)
     {
         await UnderWay();
@@ -48,7 +48,7 @@ internal sealed partial class ServeWebhooks(IServiceScopeFactory scopes, Node no
                 underWay[id] = Task.Run(() => Logged(() => Serve(id, ct), ct), CancellationToken.None);
     }
 
-    // The subscription is read anew for each delivery: a pause, a new secret or the end of its key holds from the next one on.
+    // The subscription is reloaded for each delivery, so a pause, a new secret or the end of its key applies from the next one.
     private async Task Serve(string id, CancellationToken ct)
     {
         for (var more = true; more; )

@@ -2,7 +2,7 @@ using Qingjian.Registry.People.SignIn.Keys;
 
 namespace Qingjian.Registry.Webhooks;
 
-/// <summary>Who is told, and what waits for him.</summary>
+/// <summary>Queries for subscriptions and their pending deliveries.</summary>
 internal static class Subscribers
 {
     public static readonly Refusal KeyEnded = Refusal.Of("webhook-key-ended", "它的接口密钥已经到期或吊销。请另行签发密钥，再新建推送。");
@@ -13,14 +13,14 @@ internal static class Subscribers
         return db.ApiKeys.Where(key => key.State == ApiKeyState.InUse && key.LastDay >= today);
     }
 
-    /// <summary>Subscriptions that have not ended. The end of a key counts from its moment, whenever the subscription comes to say so.</summary>
+    /// <summary>Subscriptions that have not ended. A key's end takes effect at once, even before the subscription's state is updated.</summary>
     public static IQueryable<Webhook> Subscribed(this RegistryDb db)
     {
         var keys = db.KeysInForce().Select(key => key.Id);
         return db.Webhooks.Where(hook => hook.State != WebhookState.Ended && keys.Contains(hook.KeyId));
     }
 
-    /// <summary>Its events, in the order in which they leave.</summary>
+    /// <summary>The pending events of a subscription, in the order in which they are sent.</summary>
     public static IQueryable<WebhookDelivery> WaitingFor(this RegistryDb db, string hook) =>
         db.Deliveries.Where(d => d.WebhookId == hook && d.State == WebhookDeliveryState.Waiting && d.Kind != WebhookDelivery.Test).OrderBy(d => d.Position);
 

@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Webhooks;
 
-/// <summary>发送测试: an event about nothing, which takes the way of all others, goes before them and is tried once.</summary>
+/// <summary>发送测试: queues a test event, which is sent like any other, goes ahead of them and is tried once.</summary>
 internal sealed class TestWebhook(RegistryDb db, QueueEvents queue) : EntityAction<Webhook, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(Webhook entity, UnitOfWork work) =>

@@ -2,8 +2,8 @@ using Qingjian.Registry.People.SignIn.Keys;
 
 namespace Qingjian.Registry.Webhooks;
 
-/// <summary>Ends subscriptions whose key has ended or that have stood still for a month, and forgets old deliveries.
-/// What still waits for a subscription that lives is kept.</summary>
+/// <summary>Ends subscriptions whose key has ended or that have stood still for a month, and deletes old deliveries. Pending deliveries of an active
+/// subscription are kept.</summary>
 [Job("清理事件推送")]
 [StoredName("TidyWebhooks", Title = "终止已吊销密钥的事件推送")]
 internal sealed class TidyWebhooks(RegistryDb db, Workflow<Webhook> workflow) : IRecurringJob, IHandle<ApiKeyRevoked>

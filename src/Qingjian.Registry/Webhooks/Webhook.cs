@@ -18,15 +18,15 @@ internal enum WebhookState
     Ended,
 }
 
-/// <summary>事件推送: an address of another system at which it is told of events. It belongs to that system's key, is told only of what the key may read,
-/// and ends with it.</summary>
+/// <summary>事件推送: an address at which another system is notified of events. The subscription belongs to that system's key, receives only what the key may read,
+/// and ends with the key.</summary>
 internal sealed class Webhook : IStateful<WebhookState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
     public required string KeyId { get; init; }
 
-    /// <summary>Of the system, as its key has it.</summary>
+    /// <summary>Name of the other system, copied from its key.</summary>
     public required string Name { get; init; }
     public string Url { get; set; } = "";
 
@@ -36,7 +36,7 @@ internal sealed class Webhook : IStateful<WebhookState>
     [Encrypted("事件推送的签名密钥", ByBox = true)]
     public string SealedSecret { get; set; } = "";
 
-    /// <summary>The secret before this one, which signs beside it until the other system has changed over.</summary>
+    /// <summary>The previous secret, which also signs until the other system has changed over.</summary>
     [Encrypted("事件推送的签名密钥", ByBox = true)]
     public string? SealedFormerSecret { get; set; }
     public DateTimeOffset? FormerUntil { get; set; }
@@ -45,12 +45,12 @@ internal sealed class Webhook : IStateful<WebhookState>
     public long ReadUpTo { get; init; }
     public DateTimeOffset MadeAt { get; init; }
 
-    /// <summary>When it was last given up.</summary>
+    /// <summary>When the subscription was last stopped because a delivery failed.</summary>
     public DateTimeOffset? OffAt { get; set; }
     public WebhookState State { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Known only to the request that made it.</summary>
+    /// <summary>The secret in plain text, known only to the request that created it.</summary>
     [NotMapped]
     public string? Secret { get; private set; }
 

@@ -14,13 +14,13 @@ internal enum WebhookDeliveryState
     Failed,
 }
 
-/// <summary>One event for one subscription, kept as it is sent.</summary>
+/// <summary>One event for one subscription, stored exactly as it is sent.</summary>
 internal sealed class WebhookDelivery
 {
     /// <summary>Kind of what the test button sends.</summary>
     public const string Test = "webhook";
 
-    /// <summary>The order in which they leave.</summary>
+    /// <summary>The order in which deliveries are sent.</summary>
     public long Position { get; init; }
 
     /// <summary>Sent as <c>webhook-id</c>. Made of subscription and event, so that an event that is read twice is queued once.</summary>
@@ -33,17 +33,18 @@ internal sealed class WebhookDelivery
     public WebhookDeliveryState State { get; set; }
     public int Attempts { get; set; }
 
-    /// <summary>Not before; while it is on its way, when another program may take it over. Null for at once, and once it is through.</summary>
+    /// <summary>The earliest time of the next attempt; during an attempt, when another program may take it over. Null means at once, or that the delivery is
+    /// finished.</summary>
     public DateTimeOffset? NextAt { get; set; }
     public DateTimeOffset? TriedAt { get; set; }
 
-    /// <summary>What came of the last attempt, in the house's own words.</summary>
+    /// <summary>The result of the last attempt, in this program's own words.</summary>
     public string? Outcome { get; set; }
 
-    /// <summary>Puts it back into the row with all its attempts.</summary>
+    /// <summary>Puts the delivery back into the queue with its attempts reset.</summary>
     public void Again() => (State, Attempts, NextAt) = (WebhookDeliveryState.Waiting, 0, null);
 
-    /// <param name="site">Scheme and host of the house; null where the operator named none.</param>
+    /// <param name="site">Scheme and host of the installation; null where the operator named none.</param>
     public static WebhookDelivery Of(Webhook hook, WebhookEvent happened, string? site, DateTimeOffset now)
     {
         var body = new

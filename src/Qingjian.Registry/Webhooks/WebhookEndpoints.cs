@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Webhooks;
 
-/// <summary>The security administrator's desk of subscriptions.</summary>
+/// <summary>The security administrator's endpoints for subscriptions.</summary>
 internal static class WebhookEndpoints
 {
     private const int PageSize = 20;
@@ -20,15 +20,15 @@ internal static class WebhookEndpoints
         WebhookState State
     );
 
-    /// <param name="Keys">Those in force that may read any kind.</param>
+    /// <param name="Keys">The valid keys that may read at least one kind of event.</param>
     internal sealed record Choices(IReadOnlyList<Kind> Kinds, IReadOnlyList<Key> Keys);
 
     internal sealed record Kind(string Code, string Word);
 
-    /// <param name="Kinds">Codes of those that it may read.</param>
+    /// <param name="Kinds">Codes of the kinds of event that the key may read.</param>
     internal sealed record Key(string Id, string Name, string Ending, string Division, IReadOnlyList<string> Kinds);
 
-    /// <param name="Body">As it is sent.</param>
+    /// <param name="Body">The request body exactly as it is sent.</param>
     internal sealed record Delivery(
         string Id,
         string Kind,

@@ -4,12 +4,12 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Registry.Webhooks;
 
-/// <summary>What came of an attempt. Of the answer only its status is kept: its words could be those of any machine.</summary>
-/// <param name="Gone">The receiver wants no more.</param>
-/// <param name="Wait">What it asked for by <c>Retry-After</c>.</param>
+/// <summary>The result of an attempt. Only the status of the response is stored, because its text could come from any machine.</summary>
+/// <param name="Gone">The receiver wants no more deliveries.</param>
+/// <param name="Wait">The delay that the receiver requested with <c>Retry-After</c>.</param>
 internal sealed record WebhookOutcome(string Words, bool Taken = false, bool Gone = false, TimeSpan? Wait = null);
 
-/// <summary>Signs one delivery and hands it over.</summary>
+/// <summary>Signs one delivery and sends it.</summary>
 internal sealed class WebhookLine(OutboundConnection line, SecretBox box, IOptions<WebhookOptions> options, TimeProvider clock) : IDisposable
 {
     private readonly HttpClient http = new(
@@ -29,7 +29,8 @@ internal sealed class WebhookLine(OutboundConnection line, SecretBox box, IOptio
         Timeout = Timeout.InfiniteTimeSpan,
     };
 
-    /// <summary>What can be said against an address without asking anybody; null when nothing. What a name stands for is checked at each connection.</summary>
+    /// <summary>Checks an address without any network request; null when it is acceptable. The address that a name resolves to is checked at each
+    /// connection.</summary>
     public Refusal? Unfit(string address)
     {
         if (!Uri.TryCreate(address, UriKind.Absolute, out var url) || url.Scheme is not ("https" or "http") || url.UserInfo.Length > 0 || url.Port == 0)
@@ -41,7 +42,7 @@ internal sealed class WebhookLine(OutboundConnection line, SecretBox box, IOptio
             : null;
     }
 
-    /// <summary>Only a stop breaks it off with an exception.</summary>
+    /// <summary>Throws only when the program stops; every other failure is returned as an outcome.</summary>
     public async Task<WebhookOutcome> Send(Webhook hook, WebhookDelivery delivery, CancellationToken ct)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
@@ -56,7 +57,7 @@ internal sealed class WebhookLine(OutboundConnection line, SecretBox box, IOptio
                 : status is >= 300 and < 400 ? new($"对方答复 {status}，要转到别处。请把接收地址改成最终的地址")
                 : new($"对方答复 {status}", Wait: again?.Delta ?? again?.Date - clock.GetUtcNow());
         }
-        // Whatever it was: it counts as an attempt, so that the waits grow and come to an end.
+        // Any failure counts as an attempt, so that the delays grow and the retries come to an end.
         catch (Exception fault) when (!ct.IsCancellationRequested)
         {
             return new(

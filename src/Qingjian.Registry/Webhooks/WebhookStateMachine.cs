@@ -4,13 +4,13 @@ internal static class WebhookStateMachine
 {
     private static readonly Transition<WebhookState> Living = Transition.From(WebhookState.Active, WebhookState.Paused, WebhookState.Off);
 
-    /// <summary>The receiver cannot be reached, or wants no more.</summary>
+    /// <summary>The receiver cannot be reached, or wants no more deliveries.</summary>
     internal sealed record GivenUp(string Reason) : IHasReason;
 
-    /// <summary>Its key has expired or was revoked.</summary>
+    /// <summary>The subscription's key has expired or was revoked.</summary>
     internal sealed record KeyEnded(string Reason) : IHasReason;
 
-    /// <summary>It has stood still for too long to keep what it missed.</summary>
+    /// <summary>The subscription has been stopped for too long to keep the events that it missed.</summary>
     internal sealed record Forsaken(string Reason) : IHasReason;
 
     public static readonly StateMachine<Webhook, WebhookState> Table = new StateMachine<Webhook, WebhookState>("webhook", "事件推送")

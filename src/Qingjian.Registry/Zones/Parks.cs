@@ -3,7 +3,7 @@ using Qingjian.Registry.Places;
 
 namespace Qingjian.Registry.Zones;
 
-/// <summary>The zones that are parks. Who belongs to one follows from where it lies.</summary>
+/// <summary>The zones that are parks. An enterprise belongs to a park if its coordinate lies inside it.</summary>
 internal sealed class Parks(RegistryDb db) : IParks
 {
     public async Task<IReadOnlyList<IndustrialPark>> All(CancellationToken ct) =>

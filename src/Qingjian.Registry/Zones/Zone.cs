@@ -34,7 +34,7 @@ internal enum ZoneClass
     Park,
 }
 
-/// <summary>An area in which stricter rules hold, or a park, as a government has drawn it.</summary>
+/// <summary>An area in which stricter rules apply, or a park, as a government has drawn it.</summary>
 [StoredName("registry.zone")]
 internal sealed class Zone : IInstallationWide, IVersioned, IKeepsHistory
 {

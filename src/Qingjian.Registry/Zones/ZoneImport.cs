@@ -105,7 +105,8 @@ internal sealed class ZoneImport(RegistryDb db, IDivisions divisions, LiveSignal
         return Task.CompletedTask;
     }
 
-    // A zone does not say who entered it, so its place tells. Where the county's border is not known, a zone that lies apart from the new one is another.
+    // A zone does not record who entered it, so its location decides. Where the county's border is not known, a stored zone that lies apart from the new one
+    // counts as another county's.
     private bool OfAnotherCounty(IReadOnlyList<double[][]> stored, IEnumerable<double[][]> drawn)
     {
         if (db.Caller.Division.Length < 6)

@@ -3,14 +3,14 @@ using Qingjian.Staff.Qualifying;
 
 namespace Qingjian.Staff.Agencies;
 
-/// <summary>在编在岗: everybody on the roll as he stands today. The tree of agencies counts these rows by their tabs.</summary>
+/// <summary>在编在岗: everybody on the staff roll as of today. The tree of agencies counts these rows by their tabs.</summary>
 internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBars bars, QualificationTerms terms)
 {
     /// <param name="Certified">He holds a certificate that has not lapsed.</param>
-    /// <param name="Lapsed">His certificate would hold, but he is overdue for post training.</param>
+    /// <param name="Lapsed">The certificate would be valid, but the person is overdue for post training.</param>
     /// <param name="Tenure">Null while he has no file.</param>
     /// <param name="Seconded">Lent or borrowed today.</param>
-    /// <param name="Training">Of his post training; null where none is on record.</param>
+    /// <param name="Training">The state of the person's post training; null where none is on record.</param>
     internal sealed record Row(
         string Id,
         string Division,
@@ -30,8 +30,8 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
         DateOnly? TrainingUntil
     );
 
-    /// <param name="Agency">Id of an organisation: it and all below it.</param>
-    /// <param name="Own">Without those below it.</param>
+    /// <param name="Agency">Id of an organisation; selects it and all organisations below it.</param>
+    /// <param name="Own">Leaves out the organisations below it.</param>
     internal sealed record Filter(string? Agency = null, bool? Own = null, Word<StaffWork>? Work = null);
 
     private const string Unknown = "未登记";
@@ -41,7 +41,7 @@ internal sealed class ListStaff(StaffDb db, IPersonnel personnel, IAssignmentBar
         ("onPost", row => row.Seconded != CareerNoteKind.Lent),
         ("lent", row => row.Seconded == CareerNoteKind.Lent),
         ("borrowed", row => row.Seconded == CareerNoteKind.Borrowed),
-        // Whoever is borrowed fills a post of the unit that lent him.
+        // A borrowed person fills a post of the lending unit.
         ("established", row => row.Tenure == StaffTenure.Established && row.Seconded != CareerNoteKind.Borrowed),
         ("certified", row => row.Seconded != CareerNoteKind.Lent && row.Certified),
         ("uncertified", row => row.Seconded != CareerNoteKind.Lent && row is ({ Certified: false, Work: StaffWork.Enforcement } or { Lapsed: true })),

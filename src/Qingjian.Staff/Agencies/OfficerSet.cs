@@ -4,7 +4,7 @@ using Qingjian.Staff.Qualifying;
 
 namespace Qingjian.Staff.Agencies;
 
-/// <summary>Officers on post today: whoever is not lent, and holds a certificate or enforces by his file.</summary>
+/// <summary>Officers on post today: people who are not lent out and who hold a certificate or whose file says that they do enforcement.</summary>
 internal sealed class OfficerSet(StaffDb db, ListStaff staff, IOfficerRoll roll) : IDataset
 {
     private sealed record Row(ListStaff.Row Staff, bool Uniformed, bool CertifiedAtYearEnd)

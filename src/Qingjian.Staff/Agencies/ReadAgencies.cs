@@ -3,7 +3,7 @@ using Qingjian.Staff.Careers;
 
 namespace Qingjian.Staff.Agencies;
 
-/// <summary>机构编制: the tree of agencies, each with its posts against who is really there.</summary>
+/// <summary>机构编制: the tree of agencies, each with its authorised posts compared with its actual staff.</summary>
 internal static class ReadAgencies
 {
     /// <param name="Quota">Sum of the quotas that are registered; null where none is.</param>
@@ -23,11 +23,11 @@ internal static class ReadAgencies
         Figure Unfiled
     );
 
-    /// <param name="MayCombine">It is a bureau or branch of a county.</param>
-    /// <param name="Duties">For a unit of 局队站合一: who is on post for each of its three duties.</param>
+    /// <param name="MayCombine">Whether the unit is a bureau or branch of a county.</param>
+    /// <param name="Duties">For a unit of 局队站合一: who is on post for each of its three functions.</param>
     /// <param name="IssuesAs">The bureau in whose name its papers go out; null where none is registered.</param>
-    /// <param name="OwnPowers">What it may do in its own name besides.</param>
-    /// <param name="Whole">With all below it.</param>
+    /// <param name="OwnPowers">What the unit may also do in its own name.</param>
+    /// <param name="Whole">The figures including all units below it.</param>
     internal sealed record Node(
         string Id,
         string Name,

@@ -2,11 +2,9 @@ using Qingjian.Staff.Qualifying;
 
 namespace Qingjian.Staff.Careers;
 
-/// <summary>
-/// Nobody is sent whose post training is overdue, or who is lent to another unit. Of somebody without any training on record, one is demanded once his
-/// first certificate is as old as a training may be, and at once where most certificate holders of his unit have theirs on record. So a unit that has not
-/// begun to enter them goes on.
-/// </summary>
+/// <summary>Bars from assignments anybody whose post training is overdue or who is lent to another unit. A person with no training on record needs one once the
+/// first certificate is as old as a training may be, or at once where most certificate holders of the unit have theirs on record. A unit that has not begun to
+/// enter trainings can therefore keep working.</summary>
 internal sealed class AssignmentBars(StaffDb db, IPersonnel personnel, QualificationTerms terms, PostTrainingLaw law) : IAssignmentBars
 {
     private const string Enter = "参加过的，在“在编在岗”中打开本人，登记岗位培训的取得日期";
@@ -53,7 +51,7 @@ internal sealed class AssignmentBars(StaffDb db, IPersonnel personnel, Qualifica
         return notes.Where(note => asked.Contains(note.PersonId)).ToLookup(note => note.PersonId, note => (From: note.FirstDay, To: note.LastDay ?? until));
     }
 
-    // Each with the day of his last training, if there is one. Whoever has only one of a later day is not judged for earlier days.
+    // The overdue people, each with the day of the last training, if any. A person whose only training is on a later day is not judged for earlier days.
     private async Task<IEnumerable<(string PersonId, DateOnly? Last)>> Overdue(DateOnly day, IReadOnlyCollection<string> personIds, CancellationToken ct)
     {
         var all = await terms.Of(personIds, day, ct);
@@ -86,6 +84,6 @@ internal sealed class AssignmentBars(StaffDb db, IPersonnel personnel, Qualifica
         ];
     }
 
-    /// <summary>From which day somebody needs a training that holds, and whether he has any on record.</summary>
+    /// <summary>The day from which a person needs a valid training, and whether the person has any on record.</summary>
     private sealed record Demand(string PersonId, DateOnly From, bool Recorded);
 }

@@ -31,20 +31,20 @@ internal sealed class CareerNote
     public required string Detail { get; init; }
     public DateOnly FirstDay { get; init; }
 
-    /// <summary>Inclusive; null while it goes on, and for what happened on one day.</summary>
+    /// <summary>Inclusive; null while the period continues, and for an event of one day.</summary>
     public DateOnly? LastDay { get; set; }
 
     public bool IsSecondment => Kind is CareerNoteKind.Lent or CareerNoteKind.Borrowed;
 
     public bool Lasts => Kind is not (CareerNoteKind.Honour or CareerNoteKind.Checkup);
 
-    /// <summary>Only for himself and whoever keeps the files.</summary>
+    /// <summary>Visible only to the person concerned and to those who maintain the files.</summary>
     public bool IsPrivate => Kind is CareerNoteKind.Insurance or CareerNoteKind.Checkup;
 
-    /// <summary>How the trail names it, which more people read than the file.</summary>
+    /// <summary>The note's name in the audit log, which more people read than the staff file.</summary>
     public string InTrail => IsPrivate ? "保障记录" : $"{Kind.InChinese()}：{Title}";
 
-    /// <summary>Days from the first to the last, or to a day before that.</summary>
+    /// <summary>The number of days from the first day to the last, or to the given day if that is earlier.</summary>
     public int DaysBy(DateOnly day) => Math.Max(0, (LastDay < day ? LastDay.Value : day).DayNumber - FirstDay.DayNumber + 1);
 }
 

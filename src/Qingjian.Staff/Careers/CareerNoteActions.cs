@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Careers;
 
-/// <summary>Adds a line to a file, gives it its last day, takes a wrong one out.</summary>
+/// <summary>Adds a note to a staff file, sets its last day, or removes a wrong note.</summary>
 internal static class CareerNoteActions
 {
     internal sealed record Request(

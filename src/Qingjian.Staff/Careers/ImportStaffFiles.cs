@@ -2,7 +2,8 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Staff.Careers;
 
-/// <summary>A roster, one person a row. It fills the files of people who are registered and registers nobody: that is the security administrator's.</summary>
+/// <summary>Imports a roster with one person in each row. It fills in the files of registered people but registers nobody, which is the security
+/// administrator's task.</summary>
 internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSignals live) : IImportKind
 {
     private const string Person = "姓名",
@@ -65,7 +66,7 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
         var (seen, today) = (new Dictionary<string, string>(), db.Today);
         return row =>
         {
-            // So the export of the list writes an empty cell.
+            // The list's export writes 未登记 for an empty cell.
             var cells = new Cells(columns, row with { Cells = [.. row.Cells.Select(text => text == "未登记" ? "" : text)] });
             var person = Whose(cells, people, units);
             if (person is not null && !seen.TryAdd(person.Id, row.Place()))
@@ -121,7 +122,7 @@ internal sealed class ImportStaffFiles(StaffDb db, IPersonnel personnel, LiveSig
         return found.Count == 1 ? found[0] : null;
     }
 
-    // A blank cell takes nothing away.
+    // A blank cell keeps the stored value.
     private static StaffFile Read(Cells cells, string id, StaffFile? known) =>
         new()
         {

@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Careers;
 
-/// <summary>Enters an honour that the house knows of in the file of the officer.</summary>
+/// <summary>Enters an honour that the program knows of in the officer's file.</summary>
 [StoredName("NoteHonour", Title = "把荣誉记入人员档案")]
 internal sealed class NoteHonour(StaffDb db, LiveSignals live) : IHandle<OfficerHonoured>
 {

@@ -16,12 +16,12 @@ internal static class ReadCareer
         long Version
     );
 
-    /// <param name="Days">Of a secondment, up to today.</param>
+    /// <param name="Days">The days of a secondment, up to today.</param>
     internal sealed record Note(string Id, CareerNoteKind Kind, string Title, string Detail, DateOnly FirstDay, DateOnly? LastDay, bool Lasts, int? Days);
 
     /// <param name="File">Null while nobody has filled it in.</param>
-    /// <param name="SeesPrivate">Insurance and check-ups are among the notes.</param>
-    /// <param name="Exemptions">Those that the caller may see.</param>
+    /// <param name="SeesPrivate">Whether the notes include insurance and check-ups.</param>
+    /// <param name="Exemptions">The person's exemptions that the caller may see.</param>
     internal sealed record View(
         Facts? File,
         bool SeesPrivate,

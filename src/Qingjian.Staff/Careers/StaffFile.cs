@@ -9,7 +9,7 @@ internal enum StaffTenure
     Contracted,
 }
 
-/// <summary>The three duties that a county unit of 局队站合一 holds in one hand.</summary>
+/// <summary>The three functions that a county unit of 局队站合一 combines.</summary>
 internal enum StaffWork
 {
     [Label("行政管理")]
@@ -49,8 +49,8 @@ internal enum MajorField
     Other,
 }
 
-/// <summary>What is kept of a person beyond name and certificate. It bears his id and no area of its own: whoever may see him may see it, wherever he
-/// moves.</summary>
+/// <summary>The details stored for a person beyond name and certificate. The file has the person's id and no area of its own, so whoever may see the person may
+/// see it, even after a transfer.</summary>
 internal sealed class StaffFile : IVersioned
 {
     private const int EarliestYear = 1960;

@@ -15,7 +15,7 @@ internal sealed class AmendDevice : EntityAction<Device, AmendDevice.Request>
     {
         if (Purchase.Fault(request.BoughtOn, request.Price, work.Today) is { } fault)
             return Task.FromResult<Refusal?>(fault);
-        // One switch would else make good all that was measured after a lapse.
+        // Otherwise a single switch would validate everything that was measured after a calibration lapsed.
         if (!request.NeedsCalibration && entity.CalibratedUntil is not null)
             return Task.FromResult<Refusal?>(Refusal.OfField("calibration-needed", "needsCalibration", "这件装备有检定记录，不能改为无需检定。"));
         (string Word, bool Changed)[] fields =

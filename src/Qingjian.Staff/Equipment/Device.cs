@@ -23,21 +23,21 @@ internal enum EquipmentState
 /// <summary>装备: one piece. The division is that of the organisation that owns it.</summary>
 internal sealed class Device : IStateful<EquipmentState>, IShared
 {
-    /// <summary>What counts against the standard. A lapsed calibration asks for a laboratory, not for a purchase.</summary>
+    /// <summary>The devices that count towards the standard. A lapsed calibration still counts, because it needs a laboratory, not a purchase.</summary>
     public static readonly Expression<Func<Device, bool>> Serviceable = device => device.State == EquipmentState.InStore || device.State == EquipmentState.Lent;
 
     public required string Id { get; init; }
     public required string Division { get; set; }
 
-    /// <summary>The borrower sees it, wherever he is from.</summary>
+    /// <summary>The borrower, who sees the device even from another area.</summary>
     public string Guests { get; set; } = "";
     public required string OrganisationId { get; set; }
     public required string OrganisationName { get; set; }
 
-    /// <summary>One of its own in the house, in capitals. Labels and records name it, so it never changes.</summary>
+    /// <summary>Unique in the installation, in capitals. Labels and records name the number, so it never changes.</summary>
     public required string Number { get; init; }
 
-    /// <summary>Opens the archive without signing in; not the id, which stands in addresses and logs of the office.</summary>
+    /// <summary>The code that opens the public archive without signing in. It is not the id, which appears in the office's URLs and logs.</summary>
     public required string LabelCode { get; init; }
     public required string KindCode { get; init; }
     public required string KindName { get; init; }
@@ -52,7 +52,7 @@ internal sealed class Device : IStateful<EquipmentState>, IShared
     public bool NeedsCalibration { get; set; }
     public List<DeviceCalibration> Calibrations { get; set; } = [];
 
-    /// <summary>The latest last day among those that stand, for lists and reminders.</summary>
+    /// <summary>The latest last day among the calibrations that are not withdrawn, for lists and reminders.</summary>
     public DateOnly? CalibratedUntil { get; set; }
 
     public string? BorrowerId { get; set; }
@@ -62,14 +62,14 @@ internal sealed class Device : IStateful<EquipmentState>, IShared
 
     public DateTimeOffset RegisteredAt { get; init; }
 
-    /// <summary>When it came into its state.</summary>
+    /// <summary>When the device entered its current state.</summary>
     public DateTimeOffset Since { get; set; }
     public EquipmentState State { get; set; }
     public long Version { get; set; }
 
     public bool IsGone() => State is EquipmentState.Lost or EquipmentState.Scrapped;
 
-    /// <summary>However a loan ends, the time line alone remembers it.</summary>
+    /// <summary>Records the time of a state change and clears the loan however it ends; only the history retains it.</summary>
     public void Enter(DateTimeOffset now)
     {
         Since = now;
@@ -77,7 +77,7 @@ internal sealed class Device : IStateful<EquipmentState>, IShared
             (BorrowerId, BorrowerName, BorrowerDivision, DueAt, Guests) = (null, null, null, null, "");
     }
 
-    /// <summary>Of the repairs whose cost is known; null where none is.</summary>
+    /// <summary>The total cost of the repairs whose cost is known; null where none is.</summary>
     public long? RepairFen() => Repairs.Exists(each => each.CostFen is not null) ? Repairs.Sum(each => each.CostFen) : null;
 
     public void Keep(List<DeviceCalibration> calibrations) =>
@@ -90,7 +90,8 @@ internal sealed class Device : IStateful<EquipmentState>, IShared
         : last <= today.AddDays(DeviceStateMachine.WarningDays) ? CalibrationStanding.Lapsing
         : CalibrationStanding.Holds;
 
-    /// <summary>Why what it measured on a day is no evidence; null when it is. A later calibration does not mend the days before it.</summary>
+    /// <summary>Why the device's measurements on a day are not valid evidence; null when they are. A later calibration does not cover the days before
+    /// it.</summary>
     public string? UnfitOn(DateOnly day)
     {
         var before = Calibrations.Where(each => each.WithdrawnFor is null && each.On <= day).Max(each => (DateOnly?)each.Until);
@@ -99,7 +100,7 @@ internal sealed class Device : IStateful<EquipmentState>, IShared
             : "没有当天有效的检定记录";
     }
 
-    /// <summary>Whether a record of its city names it: by its whole number, not as a part of a longer one.</summary>
+    /// <summary>Whether a record from the device's city names it by its whole number, not as part of a longer one.</summary>
     public bool IsNamedIn(string text, string division) =>
         division.StartsWith(DivisionScope.Prefix(Division[..4]), StringComparison.Ordinal)
         && Regex.IsMatch(DeviceNumber.Of(text), $"(?<![A-Z0-9]-?){Regex.Escape(Number)}(?!-?[A-Z0-9])");

@@ -20,13 +20,13 @@ internal enum CalibrationStanding
     Exempt,
 }
 
-/// <summary>检定 or 校准. It holds from its day to its last day, both included.</summary>
+/// <summary>检定 or 校准. It is valid from its day to its last day, both included.</summary>
 /// <param name="Certificate">Number of the certificate.</param>
 /// <param name="Body">Who issued it.</param>
-/// <param name="WithdrawnFor">Why it does not count; null while it stands.</param>
+/// <param name="WithdrawnFor">Why the calibration was withdrawn; null while it counts.</param>
 internal sealed record DeviceCalibration(DateOnly On, DateOnly Until, string Certificate, string Body, IReadOnlyList<GuideFile> Files, string? WithdrawnFor)
 {
-    // Longer than any period of verification: only a mistyped year comes beyond it.
+    // Longer than any period of verification, so only a mistyped year exceeds it.
     private const int LongestYears = 10;
 
     public static Refusal? Fault(DateOnly on, DateOnly until, DateOnly today) =>

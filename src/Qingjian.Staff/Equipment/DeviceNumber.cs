@@ -1,11 +1,11 @@
 namespace Qingjian.Staff.Equipment;
 
-/// <summary>The number of a device is looked for in the free text of records, so it must not pass for a year, a value or the number of a standard.</summary>
+/// <summary>The number of a device is searched for in the free text of records, so it must not look like a year, a value or the number of a standard.</summary>
 internal static class DeviceNumber
 {
     public const int Longest = 30;
 
-    /// <summary>As it is kept: half width, in capitals, with one kind of hyphen.</summary>
+    /// <summary>Converts a number to its stored form: half width, in capitals, with one kind of hyphen.</summary>
     public static string Of(string? typed) =>
         string.Concat(UserInput.Narrow(typed ?? "").Select(sign => sign is >= '\u2010' and <= '\u2015' ? '-' : char.ToUpperInvariant(sign)));
 

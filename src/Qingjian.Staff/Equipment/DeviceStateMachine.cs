@@ -4,7 +4,7 @@ namespace Qingjian.Staff.Equipment;
 
 internal static class DeviceStateMachine
 {
-    /// <summary>The house's own choice: time enough to book a laboratory before a calibration lapses.</summary>
+    /// <summary>A default of this program: time enough to book a laboratory before a calibration lapses.</summary>
     public const int WarningDays = 30;
 
     public static readonly StateMachine<Device, EquipmentState> Table = new StateMachine<Device, EquipmentState>("equipment", "装备", topic: "equipment")

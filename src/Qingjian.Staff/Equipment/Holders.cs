@@ -10,7 +10,7 @@ internal sealed class Holders(IOfficers officers, CallerContext caller)
 
     public static void Map(RouteGroupBuilder equipment) => equipment.MapGet("/holders", Owning).Requires(Permission.ReadPeople).WithSummary("可以持有装备的机构");
 
-    /// <summary>Bureaus and branches of the caller's area, and its other organisations once somebody is on post there; by division.</summary>
+    /// <summary>Bureaus and branches of the caller's area, and its other organisations once somebody is on post there, ordered by division.</summary>
     public async Task<IReadOnlyList<Holder>> All(CancellationToken ct)
     {
         var agencies = (await officers.Agencies(ct)).Where(IsMine).ToList();

@@ -4,7 +4,7 @@ using Qingjian.Staff.Standard;
 
 namespace Qingjian.Staff.Equipment;
 
-/// <summary>A list of assets, one piece a row. The number is required, so that the same list sent twice doubles nothing.</summary>
+/// <summary>Imports a list of assets with one piece in each row. The number is required, so that sending the same list twice creates no duplicates.</summary>
 internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holders holders, Workflow<Device> workflow, LiveSignals live) : IImportKind
 {
     private const string Number = "装备编号",
@@ -158,7 +158,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
         return kind;
     }
 
-    // 待报废 holds 报废, and nothing brings a scrapped device back.
+    // 待报废 contains 报废, and scrapping cannot be undone, so only the exact word is accepted.
     private static EquipmentState StateOf(Cells cells)
     {
         var (typed, state) = (cells.Text(State), cells.Choice(State, States, EquipmentState.InStore));
@@ -183,7 +183,7 @@ internal sealed partial class ImportDevices(StaffDb db, EquipmentLaw law, Holder
         return cells.Which(Owner, found.Count > 0 ? found : owners, each => each.ShortName, "不是已登记的单位。", fault);
     }
 
-    // A register of assets often knows the month alone. Nothing is counted from the day.
+    // A register of assets often gives only the month. Nothing is calculated from the day.
     private static DateOnly? BoughtOn(Cells cells)
     {
         if (Month().Match(UserInput.Narrow(cells.Text(Bought))) is not { Success: true } month)

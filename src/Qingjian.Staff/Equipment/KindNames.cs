@@ -2,13 +2,13 @@ using Qingjian.Staff.Standard;
 
 namespace Qingjian.Staff.Equipment;
 
-/// <summary>Which kinds of the standard a name in a list of assets may mean. A piece counts against a gap and its kind never changes, so neither an
-/// accessory (打印机硒鼓) nor one part of a kit (安全帽) passes for the thing.</summary>
+/// <summary>Finds the kinds of the standard that a name in a list of assets may mean. A device reduces a gap and its kind never changes, so neither an
+/// accessory (打印机硒鼓) nor one part of a kit (安全帽) is accepted as the device itself.</summary>
 internal static class KindNames
 {
     private const int MaxNamed = 3;
 
-    /// <summary>What people say, by the name of the standard without its brackets. A word that stands twice is asked back.</summary>
+    /// <summary>Everyday words, keyed by the standard's name without its brackets. A word listed under two names is ambiguous, so the user is asked.</summary>
     private static readonly Dictionary<string, string[]> Everyday = new()
     {
         ["执法执勤专用车"] = ["执法车", "执勤车", "执法用车", "执勤用车", "执法车辆"],
@@ -41,7 +41,7 @@ internal static class KindNames
         var key = UserInput.NameKey(typed);
         if (Fitting(key, kinds) is { Count: > 0 } fitting)
             return [.. fitting.Take(MaxNamed)];
-        // Two signs in a row that few kinds share (油烟) say more than those that many do (检测).
+        // A pair of characters that few kinds share (油烟) weighs more than one that many share (检测).
         var shares = (
             from pair in key.Zip(key.Skip(1), (first, second) => $"{first}{second}").Distinct()
             let sharing = kinds.Where(kind => Name(kind).Contains(pair, StringComparison.Ordinal)).ToList()
@@ -62,13 +62,13 @@ internal static class KindNames
         return called.Count > 0 ? called : [.. kinds.Where(kind => Fits(key, Name(kind)))];
     }
 
-    // Brackets give examples of a thing, but of a kit they list the parts.
+    // Brackets give examples of a device, but for a kit they list the parts.
     private static bool Fits(string key, string name) => Is(key, name) || (IsKit(name) ? Head(name) : name).Contains(key, StringComparison.Ordinal);
 
     private static bool IsPart(string key, string name) =>
         IsKit(name) && name.Split('(', '、').Skip(1).Any(part => Is(key.Replace("便携式", "便携", StringComparison.Ordinal), part));
 
-    // The last word of a name says what the thing is.
+    // The last word of a name says what the device is.
     private static bool Is(string key, string word) => Head(key).EndsWith(word, StringComparison.Ordinal);
 
     private static bool IsKit(string name) => Head(name).EndsWith('包');

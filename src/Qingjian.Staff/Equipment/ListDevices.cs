@@ -5,7 +5,7 @@ namespace Qingjian.Staff.Equipment;
 /// <summary>Finds devices: for the list, its export, their labels, and one by what a scanner typed.</summary>
 internal static partial class ListDevices
 {
-    /// <param name="Ids">With commas between them.</param>
+    /// <param name="Ids">Comma-separated ids of devices.</param>
     internal sealed record Filter(string? OrganisationId = null, string? Kind = null, string? ModelId = null, string? Ids = null);
 
     internal sealed record Row(
@@ -156,7 +156,7 @@ internal static partial class ListDevices
             d.Version
         );
 
-    // The code alone is looked for: an input method may have turned the signs of the address into others.
+    // Matches only the label code, because an input method may have changed the other characters of the scanned address.
     [GeneratedRegex("[0-9A-F]{32}", RegexOptions.RightToLeft)]
     private static partial Regex Code();
 }

@@ -3,10 +3,10 @@ using Qingjian.Staff.Library;
 
 namespace Qingjian.Staff.Equipment;
 
-/// <summary>A label was scanned. Nothing is kept of who did it.</summary>
+/// <summary>One scan of a label. Nothing is stored about who scanned it.</summary>
 internal sealed record LabelScan(string Id, string DeviceId, DateTimeOffset At);
 
-/// <summary>What anybody sees who holds the label before a phone: no person, no place, no price.</summary>
+/// <summary>The public archive that anybody sees after scanning a label with a phone. It shows no person, location or price.</summary>
 internal static class OpenArchive
 {
     /// <param name="Gone">Lost or scrapped.</param>
@@ -27,7 +27,7 @@ internal static class OpenArchive
         open.MapPost("/{code}/scans", Count).Open().AtMost(120, "扫码太频繁，这一次没有计数。").WithSummary("记一次装备扫码");
     }
 
-    /// <summary>The number stands in it for the field app, which reads it without a network.</summary>
+    /// <summary>The path contains the device's number for the field app, which reads it without a network.</summary>
     public static string PathOf(Device device) => $"/public/equipment/{device.LabelCode}?n={Uri.EscapeDataString(device.Number)}";
 
     /// <summary>What the code of a printed label holds: the public address of the archive, or without one the number for the field app.</summary>

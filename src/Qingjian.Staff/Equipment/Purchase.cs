@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Equipment;
 
-/// <summary>What can be true of a purchase. A price that is not known stays empty: nought would lower what a gap seems to cost.</summary>
+/// <summary>Validates the day and price of a purchase. An unknown price stays empty, because zero would lower the estimated cost of a gap.</summary>
 internal static class Purchase
 {
     public const int FirstYear = 1980;

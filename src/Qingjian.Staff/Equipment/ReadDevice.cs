@@ -28,7 +28,7 @@ internal static class ReadDevice
         long? RepairFen
     );
 
-    /// <summary>What changes without an act on it.</summary>
+    /// <summary>The values that change without any action on the device.</summary>
     internal sealed record Today(CalibrationStanding Calibration, string Address, int Scans, DateTimeOffset? LastScanAt);
 
     public static void Map(RouteGroupBuilder equipment)

@@ -3,7 +3,7 @@ using Qingjian.Staff.Standard;
 
 namespace Qingjian.Staff.Equipment;
 
-/// <summary>登记入库: how a device begins, by form or from a list.</summary>
+/// <summary>登记入库: creates a device, from a form or from an imported list.</summary>
 internal static class RegisterDevice
 {
     internal sealed record Request(

@@ -3,10 +3,10 @@ using MeasuredValue = Qingjian.Matters.Contract.MeasuredValue;
 
 namespace Qingjian.Staff.Equipment;
 
-/// <summary>Holds measured values against calibrations: those of a record for its page, those of a device for its own.</summary>
+/// <summary>Checks measured values against calibrations: the values of a record for the record's page, and those of a device for the device's page.</summary>
 internal sealed class UnfitValues(StaffDb db) : IInstruments
 {
-    // Records have no index of their instruments, so their text is read: of this many days, and only where the calibration has a hole.
+    // Records have no index of their instruments, so their text is searched: this many days back, and only where the calibration has a gap.
     private const int DaysBack = 365;
 
     public static void Map(RouteGroupBuilder equipment) =>

@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Equipment;
 
-/// <summary>A calibration that was entered wrongly counts no more, and stays to be read.</summary>
+/// <summary>Withdraws a calibration that was entered wrongly. It no longer counts but remains readable.</summary>
 internal sealed class WithdrawCalibration : EntityAction<Device, WithdrawCalibration.Request>
 {
     internal sealed record Request(long Version, [FormField("证书编号", MaxLength = 60)] string Certificate, [FormField("理由", MaxLength = 500)] string Reason) : IRequest, IHasReason;

@@ -60,7 +60,7 @@ internal enum ExpertField
     Law,
 }
 
-/// <summary>Somebody in the pool of an area, which all areas below it draw on too.</summary>
+/// <summary>An expert in the pool of an area, which all areas below it can use too.</summary>
 internal sealed class Expert : IStateful<ExpertState>, IShared
 {
     public required string Id { get; init; }

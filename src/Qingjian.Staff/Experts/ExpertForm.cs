@@ -1,9 +1,9 @@
 namespace Qingjian.Staff.Experts;
 
-/// <summary>What is said of an expert, when he is enrolled and when it is changed.</summary>
+/// <summary>Validates and applies the details of an expert, on enrolment and on changes.</summary>
 internal sealed class ExpertForm(StaffDb db, TalentLaw law, IOfficers officers)
 {
-    /// <param name="Name">With <paramref name="Unit"/>, of somebody from outside; a colleague has those of the roll.</param>
+    /// <param name="Name">Given, with <paramref name="Unit"/>, only for an outside expert; a colleague's come from the staff roll.</param>
     internal sealed record Facts(
         [FormField("类别")] IReadOnlyList<ExpertRole> Roles,
         [FormField("专业领域")] IReadOnlyList<ExpertField> Fields,

@@ -7,7 +7,7 @@ namespace Qingjian.Staff.Experts;
 /// <summary>专家库: the pools of the caller's area and of those above it.</summary>
 internal static class ListExperts
 {
-    /// <param name="Invited">With <paramref name="Opinions"/>, of the invitations that the caller may see.</param>
+    /// <param name="Invited">Like <paramref name="Opinions"/>, counts only the invitations that the caller may see.</param>
     internal sealed record Row(
         string Id,
         string? PersonId,
@@ -32,7 +32,7 @@ internal static class ListExperts
     internal sealed record Rung(string Code, int Goal, Figure People);
 
     /// <param name="Source">The plan that sets the goals.</param>
-    /// <param name="HasGoals">False where that plan is another place's: its goals are not shown.</param>
+    /// <param name="HasGoals">False where the plan belongs to another place, so its goals are not shown.</param>
     internal sealed record Ladder(IReadOnlyList<Rung> Grades, string Source, IReadOnlyList<Figure> Fields, bool HasGoals);
 
     private static readonly ListDefinition<Computed<Row>, Row> Definition = new ListDefinition<Computed<Row>, Row>(

@@ -21,7 +21,7 @@ internal static class ReadExpert
 
     public static View Of(Expert e) => new(e.Id, e.PersonId, e.Name, e.Unit, e.JobTitle, e.OfficePhone, e.Roles, e.Fields, e.Grade, e.About, e.State);
 
-    /// <summary>A session knows a trainer from outside by his name alone.</summary>
+    /// <summary>A session records an outside trainer by name only.</summary>
     public static async Task<Outcome<List<ListTrainingSessions.Row>>> Sessions([ById<StaffDb>] Expert expert, StaffDb db, CancellationToken ct)
     {
         var given = db.TrainingSessions.Where(s => s.TrainerId == expert.PersonId && (s.TrainerId != null || s.TrainerName == expert.Name));

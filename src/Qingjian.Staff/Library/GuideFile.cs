@@ -1,13 +1,14 @@
 namespace Qingjian.Staff.Library;
 
-/// <summary>A stored file that whoever sees a thing may open, wherever it was uploaded.</summary>
+/// <summary>A stored file that whoever sees its entity may open, wherever the file was uploaded.</summary>
 internal sealed record GuideFile(string Id, string Name, long Size, string Sha256, string Type);
 
 internal sealed class GuideFiles(FileStore store, CallerContext caller)
 {
     private const int Max = 20;
 
-    /// <summary>Keeps what was enclosed before and adds the caller's own uploads: the id of somebody else's file must not open it to more readers.</summary>
+    /// <summary>Accepts only files that were already attached and the caller's own uploads: passing the id of somebody else's file must not open it to more
+    /// readers.</summary>
     public async Task<Outcome<List<GuideFile>>> Take(IReadOnlyList<string>? ids, IReadOnlyList<GuideFile> before, string field, CancellationToken ct)
     {
         List<string> asked = [.. (ids ?? []).Distinct()];
@@ -21,7 +22,7 @@ internal sealed class GuideFiles(FileStore store, CallerContext caller)
         return taken;
     }
 
-    /// <param name="files">Of a thing that the caller may see; null where there is none.</param>
+    /// <param name="files">The files of an entity that the caller may see; null where there is no such entity.</param>
     public async Task<Outcome<FileStreamHttpResult>> Show(
         IEnumerable<GuideFile>? files,
         string id,

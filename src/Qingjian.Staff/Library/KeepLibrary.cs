@@ -2,7 +2,7 @@ using Qingjian.Staff.Standard;
 
 namespace Qingjian.Staff.Library;
 
-/// <summary>Puts something into the library, rewrites it, takes it out.</summary>
+/// <summary>Adds, edits and removes items of the library.</summary>
 internal sealed class KeepLibrary(StaffDb db, EquipmentLaw law, IDivisions divisions, GuideFiles guideFiles, LiveSignals live)
 {
     public const string Type = "library-item";

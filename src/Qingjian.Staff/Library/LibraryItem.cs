@@ -12,7 +12,7 @@ internal enum LibraryShelf
     Textbook,
 }
 
-/// <summary>Something to learn from. The whole house reads it; the area that wrote it, and those above, change it.</summary>
+/// <summary>Learning material. Everybody in the installation reads it; the area that wrote it, and those above, change it.</summary>
 internal sealed class LibraryItem : IInstallationWide, IVersioned
 {
     public required string Id { get; init; }
@@ -26,10 +26,10 @@ internal sealed class LibraryItem : IInstallationWide, IVersioned
     /// <summary>Codes of kinds of equipment, as a <see cref="NameList"/>.</summary>
     public string Kinds { get; set; } = "";
 
-    /// <summary>Two-digit groups of GB/T 4754, likewise.</summary>
+    /// <summary>Two-digit groups of GB/T 4754, as a name list.</summary>
     public string Industries { get; set; } = "";
 
-    /// <summary>The names of both, likewise: what a search finds.</summary>
+    /// <summary>The names of the kinds and industries, as a name list, for searching.</summary>
     public string About { get; set; } = "";
     public List<GuideFile> Files { get; set; } = [];
     public required string ByName { get; init; }

@@ -3,7 +3,7 @@ namespace Qingjian.Staff.Library;
 internal static class ListLibrary
 {
     /// <param name="Kind">Code of a kind of equipment.</param>
-    /// <param name="Industry">Code of an industry, two digits or more: its group counts.</param>
+    /// <param name="Industry">Code of an industry, two digits or more; only its two-digit group is matched.</param>
     internal sealed record Filter(string? Kind = null, string? Industry = null);
 
     internal sealed record Row(

@@ -3,7 +3,7 @@ using Qingjian.Staff.Standard;
 
 namespace Qingjian.Staff.Qualifying;
 
-/// <summary>Tells dispatch who may work which device.</summary>
+/// <summary>Answers dispatch's query about who is qualified to operate which device.</summary>
 internal sealed class DeviceSkills(QualificationTerms terms, EquipmentLaw law) : IDeviceSkills
 {
     public IReadOnlyList<TaskDevice> Kinds => [.. law.Now.Equipment.Select(kind => new TaskDevice(kind.Code, kind.Name))];

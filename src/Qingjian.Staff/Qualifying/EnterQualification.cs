@@ -2,7 +2,7 @@ using Qingjian.Staff.Standard;
 
 namespace Qingjian.Staff.Qualifying;
 
-/// <summary>登记资格 that was earned outside the house.</summary>
+/// <summary>登记资格 that was earned outside this program.</summary>
 internal static class EnterQualification
 {
     internal sealed record Request(
@@ -19,7 +19,7 @@ internal static class EnterQualification
 
     internal sealed record Entered(string Id);
 
-    /// <summary>A qualification decides who is sent, so nobody enters or withdraws his own.</summary>
+    /// <summary>A qualification decides who is dispatched, so nobody may enter or withdraw their own.</summary>
     public static readonly Refusal Own = Refusal.Of("own-qualification", "本人的资格不能由本人登记或者撤销，请其他管理人员办理。");
 
     [Signals("people", "inbox")]

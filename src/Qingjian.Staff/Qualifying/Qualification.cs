@@ -25,8 +25,8 @@ internal enum Tier
     High,
 }
 
-/// <summary>What an officer has shown that he can do: by an examination of the house, or by a paper from elsewhere.
-/// The division is that of his organisation.</summary>
+/// <summary>What an officer has shown that he can do: by an examination in this program, or by a paper from elsewhere. The division is that of his
+/// organisation.</summary>
 internal sealed class Qualification : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
@@ -42,7 +42,7 @@ internal sealed class Qualification : IDivisionScoped, IVersioned
     /// <summary>The course, or what the paper calls it.</summary>
     public required string Title { get; init; }
 
-    /// <summary>Of its certificate.</summary>
+    /// <summary>The number of the certificate.</summary>
     public required string Number { get; init; }
     public required string Issuer { get; init; }
     public DateOnly ValidFrom { get; init; }
@@ -50,7 +50,7 @@ internal sealed class Qualification : IDivisionScoped, IVersioned
     /// <summary>Last day, inclusive; null where it has no end.</summary>
     public DateOnly? ValidUntil { get; init; }
 
-    /// <summary>Page of what it was earned by; null for one from elsewhere.</summary>
+    /// <summary>The page of the examination by which the qualification was earned; null for one from elsewhere.</summary>
     public string? EarnedAt { get; init; }
     public string? WithdrawnFor { get; set; }
     public long Version { get; set; }

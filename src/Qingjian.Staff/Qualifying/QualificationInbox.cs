@@ -2,7 +2,8 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Staff.Qualifying;
 
-/// <summary>Tells an officer, and whoever keeps his file, before a qualification ends; of post training also afterwards, until it is made up.</summary>
+/// <summary>Reminds an officer, and whoever maintains the officer's file, before a qualification expires. For post training the reminder continues after
+/// expiry, until the training is repeated.</summary>
 internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, QualificationTerms terms, PostTrainingLaw law) : IInboxSource
 {
     private const string Kind = "资格";
@@ -29,7 +30,7 @@ internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, Quali
         return new([.. due.Take(max)], due.Count);
     }
 
-    // Every open page asks at each change, so the database first says whether anybody is near an end.
+    // Every open page reloads the inbox at each change, so one query first finds whether anybody is near an expiry.
     private async Task<List<string>> Concerned(DateOnly today, CancellationToken ct)
     {
         var (me, keeps, horizon) = (db.Caller.PersonId, db.Caller.May(Permission.KeepStaffFiles), today.AddDays(QualificationTerms.Ahead));
@@ -62,7 +63,7 @@ internal sealed class QualificationInbox(StaffDb db, IPersonnel personnel, Quali
         )
         {
             Matter = $"{held.Row.Title}{held.Standing.InChinese()}",
-            // It falls to the officer himself and to the head of his own team.
+            // Only the officer and the head of the officer's own team are responsible for this item.
             OfAnotherPost = !db.Caller.Is(held.Row.PersonId) && !(db.Caller.May(Permission.DispatchTasks) && held.Row.Division == db.Caller.DivisionCode),
         };
 }

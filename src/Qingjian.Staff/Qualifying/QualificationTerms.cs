@@ -13,7 +13,7 @@ internal enum QualificationStanding
     [Label("已过期", Tone.Bad)]
     Expired,
 
-    /// <summary>At or near its end, and another for the same thing holds longer.</summary>
+    /// <summary>At or near its end, and another qualification for the same subject is valid longer.</summary>
     [Label("已接续", Tone.Paused)]
     Renewed,
 
@@ -35,20 +35,20 @@ internal sealed class PostTrainingLaw(IOptions<StorageOptions> storage)
 
     public int YearsOn(DateOnly day) => tables.On(day).Body.EveryYears;
 
-    /// <summary>The last day on which somebody who was trained on a day may be sent, by the law of another.</summary>
+    /// <summary>The last day on which a person trained on the first day may be dispatched, under the law in force on the second day.</summary>
     public DateOnly LastDay(DateOnly trained, DateOnly asked) => trained.AddYears(YearsOn(asked));
 
     private sealed record Body(int EveryYears);
 }
 
-/// <summary>Works out how long qualifications hold.</summary>
+/// <summary>Calculates how long qualifications are valid.</summary>
 internal sealed class QualificationTerms(StaffDb db, PostTrainingLaw law)
 {
-    /// <summary>Days before an end from which the house speaks of it; its own choice.</summary>
+    /// <summary>How many days before an expiry the warnings begin; a default of this program.</summary>
     public const int Ahead = 90;
 
-    /// <summary>What these people had earned by a day, by person. They follow the person when he moves, so whoever asks has checked that he may
-    /// see him.</summary>
+    /// <summary>The qualifications that these people had earned by a day, by person. The area filter is ignored because qualifications follow a person who
+    /// moves, so the caller must have checked that the people are visible.</summary>
     public async Task<ILookup<string, HeldQualification>> Of(IReadOnlyCollection<string> personIds, DateOnly day, CancellationToken ct)
     {
         var ids = personIds.ToList();

@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Qualifying;
 
-/// <summary>撤销资格: it stays on the list, and counts no more.</summary>
+/// <summary>撤销资格: the qualification stays on the list but no longer counts.</summary>
 internal static class WithdrawQualification
 {
     internal sealed record Request(long Version, [FormField("撤销的理由", MaxLength = 300)] string Reason);

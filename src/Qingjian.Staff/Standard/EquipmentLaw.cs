@@ -8,7 +8,7 @@ internal sealed class EquipmentLaw(IOptions<StorageOptions> storage, TimeProvide
     private readonly LawTable<EquipmentStandard> tables = new(storage.Value, "equipment-standard");
     private readonly LawTable<EquipmentStandard> laboratories = new(storage.Value, "station-standard");
 
-    /// <summary>What an enforcement agency is held against.</summary>
+    /// <summary>The standard that an enforcement agency must meet.</summary>
     public EquipmentStandard OfEnforcement => tables.On(Today).Body;
 
     /// <summary>Every kind that can be registered: the instruments of laboratories too.</summary>
@@ -36,7 +36,7 @@ internal enum CountedFor
 /// <param name="Code">B01 and on for 标配, X01 and on for 选配: the line of its table.</param>
 /// <param name="Name">As the standard prints it.</param>
 /// <param name="Quantity">Null for 选配.</param>
-/// <param name="Persons">For so many persons the quantity is needed once; null unless it is counted for persons.</param>
+/// <param name="Persons">The number of persons for whom the quantity is needed once; null unless the kind is counted per person.</param>
 internal sealed record EquipmentKind(string Code, string Category, string Name, string Unit, CountedFor CountedFor, LevelQuantity? Quantity, int? Persons);
 
 internal sealed record LevelQuantity(int Province, int City, int County);

@@ -14,8 +14,8 @@ internal enum StandardLevel
 }
 
 /// <summary>How many of a kind one agency has to have.</summary>
-/// <param name="Need">Null for 选配, and where what it is counted for is not known.</param>
-/// <param name="Basis">The working, in words.</param>
+/// <param name="Need">Null for 选配, and where the number of persons or offices is not known.</param>
+/// <param name="Basis">The calculation, in words.</param>
 internal sealed record Quota(int? Need, string Basis)
 {
     public static StandardLevel LevelOf(string division) =>
@@ -26,7 +26,7 @@ internal sealed record Quota(int? Need, string Basis)
             _ => StandardLevel.County,
         };
 
-    /// <param name="people">On post. An agency of nobody is one whose people are not entered yet.</param>
+    /// <param name="people">The number of people on post. Zero means that the agency's people have not been entered yet.</param>
     public static Quota Of(EquipmentKind kind, StandardLevel level, int people, int? offices)
     {
         if (kind.Quantity is not { } quantity)

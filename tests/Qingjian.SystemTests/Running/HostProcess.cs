@@ -27,7 +27,7 @@ internal sealed class HostProcess : IAsyncDisposable
     public int HttpPort { get; }
     public bool HasExited => process.HasExited;
 
-    /// <summary>The last things it wrote.</summary>
+    /// <summary>The last output of the process.</summary>
     public string Said
     {
         get

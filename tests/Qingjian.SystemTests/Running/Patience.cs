@@ -3,7 +3,7 @@ using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.SystemTests.Running;
 
-/// <summary>Waiting for something that comes, with a limit that only a broken house reaches.</summary>
+/// <summary>Waits for a condition, with a timeout that only a broken program reaches.</summary>
 internal static class Patience
 {
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(Campaign.Size(5, 30));

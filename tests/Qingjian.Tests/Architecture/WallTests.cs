@@ -7,10 +7,10 @@ using Xunit;
 
 namespace Qingjian.Tests.Architecture;
 
-/// <summary>The walls of the house as docs/develop/architecture.md draws them.</summary>
+/// <summary>The dependency rules of the program as docs/develop/architecture.md draws them.</summary>
 public sealed class WallTests
 {
-    // Each room and the rooms it may name. An arrow that is not here does not exist.
+    // Each project and the projects it may reference. A dependency that is not listed here does not exist.
     private static readonly Dictionary<string, string[]> Arrows = new()
     {
         ["Hj212"] = [],

@@ -5,7 +5,7 @@ using Qingjian.Evidence.Tree;
 
 namespace Qingjian.Tests.Evidence;
 
-/// <summary>Ready-made things of the evidence log.</summary>
+/// <summary>Ready-made test data for the evidence log.</summary>
 internal static class Some
 {
     public const string Origin = "env.example.test/qingjian/evidence";

@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Exchange;
 
-/// <summary>What other programs read. The facts share one house: each has an enterprise or a county of its own.</summary>
+/// <summary>What other programs read. The tests share one installation: each has an enterprise or a county of its own.</summary>
 public abstract partial class ExchangeTests(HostFixture host)
 {
     private const string Sta = "/api/sta/v1.1";

@@ -13,8 +13,8 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Tests.Fixtures;
 
-/// <summary>Keeps, for every changing request that any test sends to a host and that succeeds, which things got an audit record while it ran, and whose
-/// state it changed that has no declared life.</summary>
+/// <summary>Records, for every successful changing request that any test sends to a host, which entities got an audit record while it ran, and which entities
+/// without a declared state machine changed their state.</summary>
 internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
 {
     private sealed class Count
@@ -28,10 +28,10 @@ internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener
     private static readonly AsyncLocal<Count?> Here = new();
     private static readonly Lazy<IDisposable> Listening = new(() => DiagnosticListener.AllListeners.Subscribe(new ActObserver()));
 
-    /// <summary>Things recorded by each successful call, by "METHOD pattern", over all hosts of the run.</summary>
+    /// <summary>Entities audited by each successful call, by "METHOD pattern", over all hosts of the run.</summary>
     public static ConcurrentDictionary<string, ConcurrentBag<IReadOnlyCollection<string>>> Seen { get; } = new();
 
-    /// <summary>Changing calls that moved something from state to state outside a table of acts, as "METHOD pattern: thing".</summary>
+    /// <summary>Changing calls that moved an entity from state to state outside a state machine, as "METHOD pattern: entity".</summary>
     public static ConcurrentDictionary<string, bool> Undeclared { get; } = new();
 
     public ActObserver() { }
@@ -95,7 +95,7 @@ internal sealed class ActObserver : IStartupFilter, IObserver<DiagnosticListener
         }
         foreach (var record in db.ChangeTracker.Entries<AuditRow>().Where(e => e.State == EntityState.Added))
             count.Records.Add($"{record.Entity.ObjectType} {record.Entity.ObjectId}");
-        // What has a life cannot change its state in any other way: the commit refuses it.
+        // An entity with a state machine cannot change its state in any other way: the commit refuses that.
         foreach (var row in db.ChangeTracker.Entries().Where(e => e.State == EntityState.Modified && e.Entity is not IStateful))
             if (
                 row.Properties.Any(one =>

@@ -2,12 +2,12 @@ using System.Text.Json;
 
 namespace Qingjian.Tests.Fixtures;
 
-/// <summary>Takes acts as a page does: on the version that is there now.</summary>
+/// <summary>Takes actions as a page does: on the current version.</summary>
 internal static class Acting
 {
-    /// <param name="who">Who acts.</param>
-    /// <param name="thing">Address of the thing, e.g. <c>/api/tasks/1</c>.</param>
-    /// <param name="act">Last part of the route of the act.</param>
+    /// <param name="who">The user who takes the action.</param>
+    /// <param name="thing">Address of the entity, e.g. <c>/api/tasks/1</c>.</param>
+    /// <param name="act">Last part of the route of the action.</param>
     /// <param name="body">Its fields without the version.</param>
     public static async Task<HttpResponseMessage> Take(this HttpClient who, string thing, string act, object? body = null)
     {

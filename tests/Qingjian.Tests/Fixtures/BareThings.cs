@@ -16,7 +16,7 @@ using Qingjian.Staff;
 
 namespace Qingjian.Tests.Fixtures;
 
-/// <summary>Things of any life in any state, stored without their story. What they refer to does not exist.</summary>
+/// <summary>Entities of any state machine in any state, stored without the actions that lead there. What they refer to does not exist.</summary>
 internal static class BareThings
 {
     public const string Place = "611002";
@@ -56,7 +56,7 @@ internal static class BareThings
         return entity;
     }
 
-    /// <summary>Sets a field that only the beginning of a thing may set.</summary>
+    /// <summary>Sets a field that may be set only when the entity is created.</summary>
     public static T With<T>(this T entity, string field, object value)
         where T : IDivisionScoped
     {
@@ -64,7 +64,7 @@ internal static class BareThings
         return entity;
     }
 
-    // Some things may begin only once a day or a year.
+    // Some entities may be created only once a day or a year.
     private static int days;
 
     /// <summary>A row with something in every field that must have something.</summary>

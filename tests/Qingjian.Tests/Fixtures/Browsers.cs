@@ -4,7 +4,7 @@ using Qingjian.Registry.People.SignIn;
 
 namespace Qingjian.Tests.Fixtures;
 
-/// <summary>Clients of <see cref="HostFixture.As"/> hold tokens. Some things are for the session of a browser alone.</summary>
+/// <summary>Clients of <see cref="HostFixture.As"/> hold tokens. Some calls are for browser sessions only.</summary>
 internal static class Browsers
 {
     /// <summary>Makes his token a session that was opened now. It ends as the policy says, so call this again after moving the clock.</summary>

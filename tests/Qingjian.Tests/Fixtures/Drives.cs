@@ -2,8 +2,8 @@ using Xunit.v3;
 
 namespace Qingjian.Tests.Fixtures;
 
-/// <summary>Names the acts whose story a class of tests tells. An act's tests are found by its name: <c>--filter act=AcceptOrder</c>.</summary>
-/// <param name="acts">Classes of the acts.</param>
+/// <summary>Names the actions that a test class covers. An action's tests are found by its name: <c>--filter act=AcceptOrder</c>.</summary>
+/// <param name="acts">Classes of the actions.</param>
 [AttributeUsage(AttributeTargets.Class)]
 public sealed class DrivesAttribute(params Type[] acts) : Attribute, ITraitAttribute
 {

@@ -37,7 +37,7 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
     /// <summary>Where backups go by default; it is there only after the first.</summary>
     public string BackupFolder => $"{folder}-backup";
 
-    /// <summary>What a command of the program needs to find this house.</summary>
+    /// <summary>The settings that a command of the program needs to find this installation.</summary>
     public string[] CommandSettings => [$"--Storage:Kind={kind}", $"--Storage:Folder={folder}", $"--Storage:ConnectionString={database}"];
 
     /// <summary>More settings for this host, e.g. gateway port 0.</summary>
@@ -81,7 +81,7 @@ public abstract class HostFixture(StorageKind kind) : IAsyncLifetime
                     ["Gateway:Port"] = "0",
                     // A job that runs by itself at a moment of its own would race the test; tests run the jobs they are about.
                     ["Schedule:Enabled"] = "false",
-                    // Tests that run every job would otherwise copy the whole house each time.
+                    // Tests that run every job would otherwise copy the whole installation each time.
                     ["Backup:OffForTests"] = "true",
                     // Tests that want loggers to be asked for missing data ask themselves.
                     ["Backfill:Enabled"] = "false",

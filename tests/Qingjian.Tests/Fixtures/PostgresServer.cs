@@ -57,7 +57,7 @@ public static class PostgresServer
         return database;
     }
 
-    /// <summary>Ends what is still connected to a database and gives its room back.</summary>
+    /// <summary>Ends the remaining connections to a database and frees its disk space.</summary>
     public static void Drop(string database)
     {
         var name = new NpgsqlConnectionStringBuilder(database).Database;

@@ -7,8 +7,8 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Tests.Fixtures;
 
-/// <summary>One empty house of each kind, migrated once a run. Every test host starts on a copy, so that a host costs the same however many migrations there
-/// are.</summary>
+/// <summary>One empty installation of each kind, migrated once a run. Every test host starts on a copy, so that a host costs the same however many migrations
+/// there are.</summary>
 internal static class PreparedInstallation
 {
     private static readonly Lazy<Task<byte[]>> File = new(MakeFile);

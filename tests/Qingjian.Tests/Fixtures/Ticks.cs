@@ -13,10 +13,10 @@ internal static class Ticks
     public static readonly IReadOnlyList<ApprovalStep> Steps = new ApprovalLaw(Options.Create(new StorageOptions())).On(DateOnly.MaxValue);
 
     /// <summary>Adds a passed tick for every item, unless the body says something of them itself.</summary>
-    /// <param name="who">Who acts.</param>
+    /// <param name="who">The user who takes the action.</param>
     /// <param name="json">The body.</param>
     /// <param name="thing">Its address.</param>
-    /// <param name="act">The act as in its route.</param>
+    /// <param name="act">The action, as named in its route.</param>
     public static async Task Tick(this HttpClient who, JsonObject json, string thing, string act)
     {
         var asked = Steps

@@ -58,7 +58,8 @@ public sealed class AccessMatrixTests(SqliteHost host) : IClassFixture<SqliteHos
             if (await Status(nobody, call) is not HttpStatusCode.Unauthorized and var status)
                 surprises.Add($"nobody {call.Method} {call.Pattern}: {(int)status}");
 
-        // A duty answers every role at its first endpoint; each further one shows, in turn, a role that has the duty and one that lacks it.
+        // The first endpoint of a permission is tried with every role; each further endpoint with, in rotation, a role that has the permission and one that
+        // lacks it.
         var roles = new Dictionary<Role, HttpClient>();
         foreach (var role in Enum.GetValues<Role>())
             roles[role] = await host.As(role);
@@ -172,7 +173,7 @@ public sealed class AccessMatrixTests(SqliteHost host) : IClassFixture<SqliteHos
         if (call.Method is "POST" or "PUT" or "PATCH")
             request.Content = call.Upload ? new MultipartFormDataContent { { new StringContent("x"), "name" } } : JsonContent.Create(new { });
         using var answer = await client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
-        // These callers hold tokens. What only a browser may ask is refused them after their duty was found in order.
+        // These callers hold tokens. Requests that only a browser may make are refused them after the permission check has passed.
         var forBrowsers =
             answer.StatusCode == HttpStatusCode.Forbidden && (await answer.Content.ReadAsStringAsync()).Contains("browser-only", StringComparison.Ordinal);
         return forBrowsers ? HttpStatusCode.PreconditionRequired : answer.StatusCode;

@@ -14,7 +14,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Host;
 
-/// <summary>What the three administrators see of the house.</summary>
+/// <summary>What the three administrators see of the installation.</summary>
 public abstract class AdministrationTests(HostFixture host) : IDisposable
 {
     private readonly DirectoryInfo outside = Directory.CreateTempSubdirectory("qingjian-admin-");

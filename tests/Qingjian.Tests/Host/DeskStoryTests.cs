@@ -20,7 +20,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Host;
 
-/// <summary>The small acts of a desk's day that the long stories pass by: each done once, each seen in what it changed.</summary>
+/// <summary>The small actions of an office day that the long stories skip: each is taken once, and checked by what it changed.</summary>
 [Drives(
     typeof(DiscardInspection),
     typeof(ExtendTask),

@@ -13,8 +13,8 @@ namespace Qingjian.Tests.Host;
 [CollectionDefinition(nameof(LastOfAll), DisableParallelization = true)]
 public sealed class LastOfAll;
 
-/// <summary>One audit record per changing act. Every changing endpoint of the running program was driven with success by some test on this build,
-/// and each success left exactly one record for each thing that moved.</summary>
+/// <summary>One audit record per changing action. Every changing endpoint of the running program was called successfully by some test on this build, and each
+/// success left exactly one record for each entity that changed.</summary>
 [Trait("run", "quick")]
 [Collection(nameof(LastOfAll))]
 public sealed class OneRecordPerActTests(SqliteHost host) : IClassFixture<SqliteHost>
@@ -27,7 +27,7 @@ public sealed class OneRecordPerActTests(SqliteHost host) : IClassFixture<Sqlite
         ["PUT /api/sittings/{id}/answers/{place:int}"] = "an answer is a draft until its paper is handed in",
     };
 
-    /// <summary>One call, several acts: each object that changes has its own record.</summary>
+    /// <summary>One call, several actions: each entity that changes has its own audit record.</summary>
     private static readonly Dictionary<string, (Func<int, bool> Fits, string Why)> Several = new()
     {
         ["POST /api/many/take"] = (_ => true, "those of each thing's own act, perhaps none"),
@@ -133,7 +133,7 @@ public sealed class OneRecordPerActTests(SqliteHost host) : IClassFixture<Sqlite
         ["POST /api/orders/{id}/receive"] = (n => n is 0 or 1, "only the first opening by the enterprise is a receipt; looking again changes nothing"),
     };
 
-    /// <summary>What has a state and no life: nobody's turn comes with it.</summary>
+    /// <summary>Entities that have a state and no state machine: no inbox entry comes with the state.</summary>
     private static readonly Dictionary<string, string> WithoutLife = new()
     {
         ["Enterprise"] = "in operation or closed: set with the other facts of the file",
@@ -154,7 +154,7 @@ public sealed class OneRecordPerActTests(SqliteHost host) : IClassFixture<Sqlite
             from endpoint in host.Services.GetRequiredService<EndpointDataSource>().Endpoints.OfType<RouteEndpoint>()
             where endpoint.Metadata.GetMetadata<HttpMethodMetadata>()?.HttpMethods.Contains("GET") == false
             let act = endpoint.Metadata.GetMetadata<DeclaredAction>()?.Act ?? Outermost(endpoint.Metadata.GetMetadata<MethodInfo>()?.DeclaringType)
-            // What only moves a thing has no class; what belongs to no act lies with the routes of its folder.
+            // An action that only changes an entity's state has no class; an endpoint that belongs to no action lies with the routes of its folder.
             where
                 act is { IsGenericType: false }
                 && !act.Name.EndsWith("Endpoints", StringComparison.Ordinal)

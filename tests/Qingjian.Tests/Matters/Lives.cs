@@ -2,10 +2,10 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Tests.Matters;
 
-/// <summary>Asks the table of a life what it allows.</summary>
+/// <summary>Asks a state machine which actions it allows.</summary>
 internal static class Lives
 {
-    /// <summary>Names of the acts open in the thing's state, those of the house too.</summary>
+    /// <summary>Names of the actions allowed in the entity's state, system actions included.</summary>
     public static IReadOnlyList<string> Open<T>(this StateMachine<T> stateMachine, T entity)
         where T : class, IStateful => [.. stateMachine.Actions.Where(row => row.IsAllowedFor(entity)).Select(row => row.Name)];
 

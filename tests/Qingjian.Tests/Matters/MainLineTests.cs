@@ -56,7 +56,7 @@ public abstract class MainLineTests(HostFixture host)
         await MattersScene.Post(lead, $"/api/tasks/{task}/close", new { version = await MattersScene.TaskVersion(lead, task) });
         (await lead.GetFromJsonAsync<JsonElement>($"/api/tasks/{task}")).GetProperty("state").GetString().ShouldBe("closed");
 
-        // The register of the clue and the approval of the visit were made where they belong, and the record carries its signatures and check code.
+        // The clue's registration form and the approval of the visit were made where they belong, and the record carries its signatures and check code.
         then.GetProperty("papers").EnumerateArray().Single().GetProperty("number").GetString().ShouldBe(then.GetProperty("number").GetString());
         var (approval, notice) = (after.GetProperty("papers")[0], after.GetProperty("papers")[1]);
         notice.GetProperty("number").GetString().ShouldBe(approval.GetProperty("number").GetString());
@@ -102,7 +102,7 @@ public abstract class MainLineTests(HostFixture host)
         );
         entries.ShouldContain(e => e.Type == "evidence.add" && e.Sha256 == digest);
 
-        // Each line of the way, those noted beside another thing's act too, has its own entry and its own record in the trail.
+        // Each history entry of the clue, task and record, also one added by another entity's action, has its own evidence log entry and its own audit record.
         string[] way = [clueId, task, record];
         await host.InScope(async services =>
         {

@@ -155,7 +155,7 @@ public sealed class MattersScene
         return clues.GetProperty("items").EnumerateArray().Single(c => c.GetProperty("orderNumber").GetString() == number);
     }
 
-    /// <summary>Puts a fact into the outbox, as Monitoring's commit would, and delivers it.</summary>
+    /// <summary>Puts an event into the outbox, as Monitoring's commit would, and delivers it.</summary>
     public async Task Tell(object message)
     {
         await Host.InScope(async services =>

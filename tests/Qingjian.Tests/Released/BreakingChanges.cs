@@ -9,7 +9,7 @@ internal sealed class BreakingChanges(JsonElement released, JsonElement now)
 
     private readonly HashSet<(string, string, bool)> compared = [];
 
-    /// <summary>A sentence for each thing that a program written against the released interface would miss.</summary>
+    /// <summary>A sentence for each part that a program written against the released interface would miss.</summary>
     public IReadOnlyList<string> Find() =>
         [
             .. Fields(released, "paths")

@@ -10,7 +10,8 @@ using Xunit;
 
 namespace Qingjian.Tests.Released;
 
-/// <summary>The released SQLite house on PostgreSQL, moved in two passes. Only one of the two can ever be served, and never half of one.</summary>
+/// <summary>The released SQLite installation, moved to PostgreSQL in two passes. Only one of the two databases can ever be served, and never half of
+/// one.</summary>
 public sealed class MovedHost() : ReleasedHost(StorageKind.Postgres)
 {
     public override string Answers => PathOf("answers-sqlite.json.gz");

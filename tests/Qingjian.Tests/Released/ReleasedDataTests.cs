@@ -152,7 +152,7 @@ public abstract class LaterFormatTests(ReleasedHost host) : ReleasedDataTests(ho
         all.Where(each => Fixture.Kind == StorageKind.Embedded || Host.Abuse.Campaign.Asks(each.Question))
             .GroupBy(each => each.Question)
             .SelectMany(same => same.OrderByDescending(each => each.Answer.Total ?? each.Answer.Ids?.Count).Take(Campaign.Size(1, int.MaxValue)))
-            // The total of the audit trail counts the questions themselves, which were asked after the data were copied.
+            // The total of the audit log counts the queries themselves, which were made after the data were copied.
             .Select(each => each.Question == "/api/audit" ? each with { Answer = each.Answer with { Total = null } } : each);
 }
 

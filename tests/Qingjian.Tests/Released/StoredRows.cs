@@ -7,7 +7,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Tests.Released;
 
-/// <summary>Every row of a house database, to be looked for again after its migrations.</summary>
+/// <summary>Every row of a main database, to be looked for again after its migrations.</summary>
 internal sealed class StoredRows
 {
     private sealed record Table(IReadOnlyList<string> Columns, IReadOnlyList<string?[]> Rows);
@@ -43,7 +43,7 @@ internal sealed class StoredRows
 
     private readonly Dictionary<string, Table> tables = [];
 
-    /// <summary>Reads all tables of the house database.</summary>
+    /// <summary>Reads all tables of the main database.</summary>
     /// <param name="folder">Data folder.</param>
     /// <param name="database">Connection string on PostgreSQL; null for SQLite.</param>
     public static async Task<StoredRows> Read(string folder, string? database)
@@ -57,7 +57,7 @@ internal sealed class StoredRows
         return found;
     }
 
-    /// <summary>Runs statements that add rows to the house database.</summary>
+    /// <summary>Runs statements that add rows to the main database.</summary>
     public static async Task Add(string folder, string? database, string sql)
     {
         await using var connection = await Open(folder, database);
@@ -87,7 +87,7 @@ internal sealed class StoredRows
         tables[name] = new([.. whole.Columns.Where((_, at) => at != place)], [.. whole.Rows.Select(row => row.Where((_, at) => at != place).ToArray())]);
     }
 
-    /// <summary>Looks for these rows in the same house later. More tables, columns and rows are fine.</summary>
+    /// <summary>Looks for these rows in the same installation later. More tables, columns and rows are fine.</summary>
     /// <returns>A sentence for each table that is not whole.</returns>
     public async Task<IReadOnlyList<string>> LostIn(string folder, string? database)
     {

@@ -5,7 +5,7 @@ namespace Qingjian.Simulator.Conformance;
 /// <param name="Seen">What was seen.</param>
 internal sealed record Outcome(bool Passed, string Seen);
 
-/// <summary>One thing a server has to do, and how it is tried.</summary>
+/// <summary>One requirement on a server, and how it is tested.</summary>
 /// <param name="Id">Short id.</param>
 /// <param name="Source">Where it is demanded.</param>
 /// <param name="Title">What, in Chinese.</param>

@@ -15,7 +15,7 @@ internal sealed class Tally
     public long Messages;
 }
 
-/// <summary>A logger's life: connect, fill in history, then send as time goes by and obey the host; connect again when cut off.</summary>
+/// <summary>A logger's behaviour: connect, fill in history, then send as time goes by and obey the host; connect again when cut off.</summary>
 internal sealed class Logger(Plant plant, int place, string host, int port, TimeProvider clock, Tally tally)
 {
     private const int Window = 32;

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace Qingjian.Simulator.People;
 
-/// <summary>Work at the desk: a check from afar, a citizen's doubt, the list of duties, an own checklist, corrections, a recusal and the reports.</summary>
+/// <summary>Office work: an off-site check, a citizen's doubt, the list of assigned duties, an own checklist, corrections, a recusal and the reports.</summary>
 internal sealed class BackOffice(Func<string, CancellationToken, Task<Person>> signIn, TimeProvider clock)
 {
     private const string Duties = "排查重点排污单位的自动监测设备，市支队\n排查整治工业园区的扬尘问题，商州分局\n排查尾矿库的环境风险，山阳分局";

@@ -13,7 +13,7 @@ internal sealed class Chore(string name, Func<CancellationToken, Task<bool>> wor
     public Chore(string name, Func<CancellationToken, Task> work, Func<object>? period = null)
         : this(name, ct => ToEnd(work(ct)), period) { }
 
-    /// <summary>Whether it has had its first turn.</summary>
+    /// <summary>Whether the chore has been tried once.</summary>
     public bool WasTried { get; private set; }
 
     /// <summary>Answers whether all are done. One that fails does not hold up the next.</summary>

@@ -7,7 +7,7 @@ internal sealed class CommandRoom(Func<string, CancellationToken, Task<Person>> 
 {
     private const string Topic = "山阳水泥企业夜间治理设施停运";
 
-    /// <summary>Once in the life of the city.</summary>
+    /// <summary>Runs only once for a demo city.</summary>
     public async Task<bool> Command(CancellationToken ct)
     {
         var lead = await signIn("zhidui", ct);

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Qingjian.Simulator.People;
 
-/// <summary>The desk of the demo city's bureau: who goes off duty hands over, who comes signs for it.</summary>
+/// <summary>The 24-hour watch of the demo city's bureau: whoever goes off duty hands over, and his relief signs for the handover.</summary>
 internal sealed class DutyRoom(Func<string, CancellationToken, Task<Person>> signIn, TimeProvider clock)
 {
     private const int ShiftsBack = 2,

@@ -77,7 +77,7 @@ internal sealed class FieldOffice(Func<string, CancellationToken, Task<Person>> 
 
     public IEnumerable<Matter> Matters(CancellationToken ct) => Visits.Append(Waiting).Select(visit => new Matter(visit.Firm, visit.Age, Steps(visit, ct)));
 
-    /// <summary>Once in the life of the city: a matter that has begun is left alone.</summary>
+    /// <summary>Runs only once for a demo city: a matter that has begun is left alone.</summary>
     public async Task Enforce(CancellationToken ct)
     {
         foreach (var matter in Matters(ct))

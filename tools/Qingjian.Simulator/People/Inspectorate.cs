@@ -135,7 +135,7 @@ internal sealed class Inspectorate(Func<string, CancellationToken, Task<Person>>
         await Take(leader, review, "accept", version => new { version }, ct);
     }
 
-    // As the house suggests, but for equipment that is on its way.
+    // As the program suggests, except for equipment that is on its way.
     private static Score Mark(JsonElement line)
     {
         var (item, reading) = (line.GetProperty("item"), line.GetProperty("reading"));

@@ -16,7 +16,7 @@ internal sealed class ModelDesk(Func<string, CancellationToken, Task<Person>> si
         演示柞水工业集中区,园区,109.35 33.73 109.48 33.73 109.48 33.89 109.35 33.89
         """;
 
-    /// <summary>Once in the life of the city; false while the night's checks have found nothing yet.</summary>
+    /// <summary>Runs only once for a demo city; false while the nightly checks have found nothing yet.</summary>
     public async Task<bool> Work(CancellationToken ct)
     {
         var lead = await signIn("zhidui", ct);

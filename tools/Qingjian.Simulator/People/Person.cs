@@ -53,7 +53,7 @@ internal sealed class Person : IDisposable
 
     public Task Delete(string path, CancellationToken ct) => Send(HttpMethod.Delete, path, null, ct);
 
-    /// <summary>Takes an act on the version that is there now, and once more if somebody changed the thing between the look and the act.</summary>
+    /// <summary>Takes an action on the current version, and once more if somebody changed the entity between the read and the action.</summary>
     public async Task<JsonElement> Take(string thing, string act, object fields, CancellationToken ct)
     {
         try

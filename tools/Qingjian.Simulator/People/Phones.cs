@@ -5,14 +5,14 @@ using Qingjian.Simulator.Loggers;
 
 namespace Qingjian.Simulator.People;
 
-/// <summary>The gateway of text messages and the chat of the duty room of the demo city: takes what the house sends, counts it and says so.</summary>
+/// <summary>The demo city's gateway of text messages and the chat of its 24-hour watch: receives what the program sends, counts it and reports it.</summary>
 internal sealed class Phones(int port, Tally tally)
 {
     private static readonly byte[] Taken = Encoding.UTF8.GetBytes("""{"errcode":0,"errmsg":"ok"}""");
 
     public string Address { get; } = $"http://127.0.0.1:{port}";
 
-    /// <summary>Listens until stopped. A port that is taken leaves the messages undelivered, as it would be in life.</summary>
+    /// <summary>Listens until stopped. A port that is taken leaves the messages undelivered, as it would in reality.</summary>
     public async Task Run(CancellationToken ct)
     {
         using var listener = new HttpListener();

@@ -5,8 +5,8 @@ using System.Text.Json;
 
 namespace Qingjian.Simulator.People;
 
-/// <summary>What the people of the demo city do beside their loggers, day by day: plants mark, an officer reviews, the duty room is told, a sample is
-/// taken. Everything can be done again without doubling, so the simulator may be started at any time.</summary>
+/// <summary>What the people of the demo city do beside their loggers, day by day: plants mark, an officer reviews, the 24-hour watch is notified, a sample is
+/// taken. Everything can be done again without duplicates, so the simulator may be started at any time.</summary>
 internal sealed class Townspeople(Uri pages, string password, Phones phones, DnsEndPoint gateway, TimeProvider clock)
 {
     private const string TokenName = "厂级DCS接口";
@@ -21,7 +21,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
 
     private readonly TaskCompletionSource firstRound = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Completes when each office has had its first turn.</summary>
+    /// <summary>Completes when each office has run its first round.</summary>
     public Task FirstRound => firstRound.Task;
 
     /// <summary>Hears how much of the first day's work is done, in percent.</summary>
@@ -62,7 +62,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
 
     public Task Run(Task history, CancellationToken ct) => Run(history, history, ct);
 
-    /// <summary>The offices work side by side, and only the monitoring desk waits for the loggers' last days: marks are held against data.</summary>
+    /// <summary>The offices work in parallel, and only the monitoring office waits for the loggers' last days: marks are checked against data.</summary>
     public async Task Run(Task lastDays, Task history, CancellationToken ct)
     {
         var began = clock.GetTimestamp();
@@ -157,7 +157,7 @@ internal sealed class Townspeople(Uri pages, string password, Phones phones, Dns
 
     private Chore Awaiting(string name, Task data) => new(name, ct => Task.WhenAny(data, Task.Delay(TimeSpan.FromMinutes(10), clock, ct)));
 
-    /// <summary>When the shift that is on began: the desk changes at eight and at twenty.</summary>
+    /// <summary>When the current shift began: the watch changes at eight and at twenty.</summary>
     private DateTime Shift
     {
         get

@@ -41,7 +41,7 @@ internal sealed class TrainingCentre(Func<string, CancellationToken, Task<Person
         ),
     ];
 
-    /// <summary>Does nothing in a house that has its first course already.</summary>
+    /// <summary>Does nothing in an installation that has its first course already.</summary>
     public async Task Teach(CancellationToken ct)
     {
         var centre = await signIn("zhidui", ct);

@@ -43,10 +43,8 @@ export function onLongExport(follow: typeof goesOn) { goesOn = follow }
 let unasked: Promise<unknown>[] | undefined
 let wroteAt = -Infinity
 
-/**
- * Runs what asks the server because something changed, not because a person wants it: that does not keep the session from ending, and gives way in a
- * busy house. Settles once all that it asked has its answer.
- */
+/** Runs code that sends requests because something changed, not because a person wants it: these requests do not keep the session from ending, and give way on
+ * a busy server. Settles once all of them are answered. */
 export function byItself(act: () => void) {
   const begun = unasked = []
   try { act() }
@@ -86,7 +84,7 @@ export function queryText(query: Query): string {
   return text ? `?${text}` : ''
 }
 
-// A thing is entered at the address of its list.
+// An entity is created at the address of its list.
 const entered = /^\/api\/[a-z-]+$/
 
 async function exchange(method: string, path: string, body?: unknown, signal?: AbortSignal): Promise<unknown> {
@@ -128,7 +126,7 @@ export function get(path: string, query: Query = {}) { return exchange('GET', pa
 export function list<Row>(path: string, query: Query): Promise<Page<Row>>
 export function list(path: string, query: Query) { return exchange('GET', path + queryText(query)) }
 
-/** Asks for the file of one thing whose path the caller has checked: the shared page of one thing. */
+/** Fetches the details of one entity whose path the caller has checked: for the shared detail page. */
 export function file<Thing>(path: string): Promise<LifeFile<Thing>>
 export function file(path: string) { return exchange('GET', path) }
 
@@ -166,10 +164,10 @@ export function getUnattended(path: string) {
   return exchangeWithin(20_000, 'GET', path)
 }
 
-/** Address of an act on a thing: `sendBack` is `/send-back`. */
+/** Address of an action on an entity: `sendBack` is `/send-back`. */
 export const pathOf = (thing: string, act: string) => `${thing}/${act.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`
 
-/** Takes an act that wants no more than a reason, on a thing whose path the caller has checked. */
+/** Takes an action that needs no more than a reason, on an entity whose path the caller has checked. */
 export const take = (path: string, act: string, version: number, reason?: string) => post(pathOf(path, act), { version, reason })
 
 /** Sends to the server: `` call('POST', `/api/orders/${id}/answer`, body) ``, checked like {@link get}. */

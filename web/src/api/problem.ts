@@ -58,7 +58,7 @@ function fieldErrors(value: unknown): Record<string, string[]> {
     [field.charAt(0).toLowerCase() + field.slice(1), Array.isArray(faults) ? faults.map(String) : [String(faults)]]))
 }
 
-/** Any thrown thing as a problem that can be shown. */
+/** Any thrown value as a problem that can be shown. */
 export function asProblem(thrown: unknown): Problem {
   if (thrown instanceof Problem) return thrown
   if (thrown instanceof TypeError && /fetch|network/i.test(thrown.message)) return toProblem(0, undefined)

@@ -52,7 +52,7 @@ export type Lists<Row, P extends string> = [RowOf<P>] extends [never]
 /** What the server knows of a stored file. */
 export type StoredFile = Answer<'/api/files', 'post'>
 
-/** What the page of one thing with a life reads. */
+/** What the detail page of an entity with a state machine reads. */
 export interface LifeFile<Thing> {
   thing: Thing
   version: number
@@ -63,8 +63,8 @@ export interface LifeFile<Thing> {
   running?: boolean
 }
 
-/** The thing at a path; never where the server answers no such file. */
+/** The entity at a path; never where the server returns no entity details there. */
 export type ThingOf<P extends string> = Answer<P> extends LifeFile<infer Thing> ? NonNullable<Thing> : never
 
-/** Lets a path through at which the server answers the file of one thing. */
+/** Accepts a path at which the server returns the details of one entity. */
 export type Files<P extends string> = [ThingOf<P>] extends [never] ? { noFileInTheInterfaceDocument: P } : unknown

@@ -24,7 +24,7 @@ export function makeRouter() {
     if (session.session?.passwordDue) return { path: '/password', query }
     if (session.session?.factorDue) return { path: '/factor', query }
     if (!session.may(to.meta.duty)) return { path: '/no-right', query: { title: to.meta.title, duty: to.meta.duty, then: to.fullPath } }
-    // The frame comes while the page does, but is asked for after it: a browser has only six lines to the house. App.vue says when it fails.
+    // The frame loads while the page does, but is requested after it: a browser has only six connections to the server. App.vue says when it fails.
     setTimeout(() => void import('@/frame/Frame.vue').catch(() => {}))
     return true
   })

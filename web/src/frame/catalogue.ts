@@ -6,7 +6,7 @@ export const groups = [
 ] as const
 export type Group = typeof groups[number]
 
-/** A function as it is declared. The duty of each page stands in its route, and so does the title of each but the first. */
+/** A function as it is declared. The permission of each page is given in its route, and so is the title of each but the first. */
 export interface Declared {
   /** The name of its menu entry and of its first page. */
   title: string

@@ -80,7 +80,7 @@ export function findFunctions(all: readonly OfficeFunction[], typed: string): Fo
   }).sort((a, b) => Number(b.one.may) - Number(a.one.may) || a.rank - b.rank)
 }
 
-/** The function that a page belongs to. The page of one thing belongs to its list: the longest path that begins its own. */
+/** The function that a page belongs to. An entity's detail page belongs to its list: the longest path that begins the page's own. */
 export const functionAt = (all: readonly OfficeFunction[], path: string) => all
   .flatMap(one => one.pages.filter(page => path === page.path || (page.path !== '/' && path.startsWith(`${page.path}/`))).map(page => ({ one, page })))
   .sort((a, b) => b.page.path.length - a.page.path.length)[0]?.one

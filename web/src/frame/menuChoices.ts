@@ -18,7 +18,7 @@ export const useMenuChoices = defineStore('menuChoices', () => {
   const firstDay = computed(() => kept.value?.firstDay)
   const assistant = computed(() => kept.value?.assistant ?? false)
   const assistantLog = computed(() => kept.value?.assistantLog ?? false)
-  /** The roles that hold a duty. */
+  /** The roles that hold a permission. */
   const rolesOf = (duty: string | undefined) => kept.value?.roles.filter(one => one.duties.some(each => each === duty)).map(one => one.role) ?? []
 
   // Without an answer the menu is that of the post, whole.

@@ -9,7 +9,7 @@ declare module 'vue-router' {
     site?: 'head' | 'more'
     /** Place on the public site, small first. */
     order?: number
-    /** Duty of the post without which the page is neither listed nor opened. */
+    /** Permission of the post without which the page is neither listed nor opened. */
     duty?: string
     /** Without the frame, and without being sent to sign in (sign-in itself, the command screen). */
     bare?: boolean

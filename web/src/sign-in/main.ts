@@ -18,7 +18,7 @@ const show = part<HTMLButtonElement>('#show')
 const refusal = part('#refusal')
 const enter = part<HTMLButtonElement>('#enter')
 const asked = new URLSearchParams(location.search)
-// After the origin any text is a page of this house.
+// After the origin any text is a page of this installation.
 const then = asked.get('then')?.startsWith('/') ? asked.get('then')! : '/'
 
 /** `outside`: the identity service has seen the person. `binding`: it has, and he shows by his password which account is his. */

@@ -4,13 +4,12 @@ import type { FileAct } from './next'
 import { confirmAct } from './say'
 import { renewing } from './useLoad'
 
-/** The next lawful acts as buttons. A refused one stays visible, and says why when pointed at; where none can be
- *  done, the reason stands below. */
+/** The next lawful actions as buttons. A refused action stays visible, and says why when pointed at; where none can be taken, the reason is shown below. */
 const props = defineProps<{ acts: readonly FileAct[], size?: 'small' }>()
 const emit = defineEmits<{ act: [key: string] }>()
 const mendable = computed(() => props.acts.find(act => act.refused && act.mendPath))
 
-// After an act the page still shows the old version for a moment. A press waits for the new one, and holds if that offers the act too.
+// After an action the page still shows the old version for a moment. A press waits for the new version, and takes effect if that offers the action too.
 const stale = inject(renewing, () => false)
 const waiting = ref<string>()
 watch(stale, () => {

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import FormPage from './FormPage.vue'
 import { useClosing } from './uploads'
 
-/** One act on a matter: a small form in a dialog; faults stand beside their fields, success closes it. */
+/** One action on a matter: a small form in a dialog; errors are shown beside their fields, success closes the dialog. */
 defineProps<{
   title: string
   verb: string

@@ -4,7 +4,7 @@ import { useSession } from '@/frame/session'
 import AskForm from './AskForm.vue'
 import type { Filled } from './asked'
 
-/** A button with the form behind it: how a thing begins. Hidden from whoever has not the duty; the server refuses anyway. */
+/** A button that opens the form for creating an entity. Hidden from users without the permission; the server refuses anyway. */
 defineProps<{ path: string, word: string, title?: string, next?: string, duty?: string, given?: () => Filled, size?: 'small' }>()
 const emit = defineEmits<{ done: [answer: unknown] }>()
 const session = useSession()

@@ -15,7 +15,7 @@ import { plainText, type Instant } from './words'
 
 export interface FileSection { key: string, title: string, count?: number }
 
-/** The file of a source, case, order or officer: head band, sections as anchors, time line at the right. */
+/** The detail page of a source, case, order or officer: head band, sections as anchors, history at the right. */
 const props = defineProps<{
   title: string
   /** Number, kind, place: small under the title. */
@@ -24,7 +24,7 @@ const props = defineProps<{
   due?: Instant | null
   since?: Instant | null
   paused?: boolean
-  /** The clock runs no more, and is not shown. Whether the thing itself is over says its state. */
+  /** The deadline no longer runs, and is not shown. The state says whether the entity itself is finished. */
   done?: boolean
   provisional?: boolean
   /** The working of the deadline, or how to ask for it. */
@@ -50,7 +50,7 @@ function goTo(key: string, behavior: 'smooth' | 'instant' = 'smooth') {
 const route = inject(routeLocationKey, undefined)
 watch(() => route?.hash, hash => { if (hash) requestAnimationFrame(() => goTo(hash.slice(1), 'instant')) }, { immediate: true, flush: 'post' })
 
-// Every thing with a life gets 更正 and 撤回 here. What can be corrected depends on its state.
+// Every entity with a state machine gets 更正 and 撤回 here. What can be corrected depends on its state.
 const thingId = typeof route?.params?.id === 'string' && !route.path.startsWith('/corrections/') ? route.params.id : undefined
 const withdrawn = ref(false)
 const bar = ref<InstanceType<typeof CorrectionBar>>()

@@ -25,9 +25,10 @@ import { plainText, type Instant } from './words'
 
 type Thing = ThingOf<P>
 
-/** The page of one thing with a life: its facts, papers and time line, and its next acts. What wants no more than a reason is asked and sent here. */
+/** The detail page of an entity with a state machine: its fields, papers and history, and its next actions. An action that needs no more than a reason is
+ * filled in and sent here. */
 const props = defineProps<{
-  /** Address of the thing, e.g. `/api/quality-checks/${id}`. */
+  /** Address of the entity, e.g. `/api/quality-checks/${id}`. */
   path: P & Files<P>
   title: (thing: Thing) => string
   subtitle?: (thing: Thing) => string
@@ -40,20 +41,20 @@ const props = defineProps<{
   facts: (thing: Thing) => readonly (readonly [label: string, text: string | number | null | undefined])[]
   /** Live topic upon which the page looks again. */
   topic?: Topic
-  /** What stands in the form of an act at first. */
+  /** The initial values in the form of an action. */
   given?: (thing: Thing, act: string) => Filled
-  /** Fits the form of an act to whoever fills it in. */
+  /** Fits the form of an action to the user who fills it in. */
   fit?: (act: string) => Fit
   /** The page shows the papers itself. */
   ownPapers?: boolean | ((thing: Thing) => boolean)
-  /** Acts that the page offers itself, beside what they are about. */
+  /** Actions that the page offers itself, beside what they are about. */
   beside?: readonly string[]
-  /** Acts whose form the page has itself, although the server describes one. */
+  /** Actions whose form the page has itself, although the server describes one. */
   ownForms?: readonly string[]
   /** How the buttons look, by act. */
   looks?: Record<string, Partial<FileAct>>
 }>()
-/** An act whose form the server does not describe: the page asks it. */
+/** An action whose form the server does not describe: the page shows its own. */
 const emit = defineEmits<{ act: [key: string, file: LifeFile<Thing>] }>()
 defineSlots<{
   default?: (props: { thing: Thing, reload: () => Promise<void> }) => unknown
@@ -77,7 +78,7 @@ const model = ref({ reason: '' })
 const acts = computed(() => buttons(load.data.value?.next.filter(one => !props.beside?.includes(one.act)), props.looks))
 const reasoned = computed(() => asked.value?.asks === 'reason')
 
-/** The act without a form that is on its way: the second half of a double click sends nothing. */
+/** The action without a form that is being sent: the second half of a double click sends nothing. */
 let taking = ''
 
 async function press(key: string) {

@@ -64,9 +64,9 @@ const props = withDefaults(defineProps<{
   topic?: Topic
   sort?: string
   byDivision?: boolean
-  /** Rows can be ticked for the slot `bulk`. Those with a life can anyway, by whoever may act on them. */
+  /** Rows can be ticked for the slot `bulk`. Rows with a state machine can be ticked anyway, by whoever may take actions on them. */
   selectable?: boolean
-  /** Forms of acts on many that the server does not describe. */
+  /** Forms of bulk actions that the server does not describe. */
   manyForms?: OwnForms
   /** An import reads the export back, which therefore has all columns, whatever is shown. */
   readBack?: boolean

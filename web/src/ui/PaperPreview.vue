@@ -6,13 +6,13 @@ import type { Filled } from './asked'
 import PaperSheet from './PaperSheet.vue'
 import { useLoad } from './useLoad'
 
-/** The papers that an act would issue, as they stand with what is entered. */
+/** The papers that an action would issue, with the values entered so far. */
 const props = defineProps<{
-  /** `previewPath` of the act. */
+  /** `previewPath` of the action. */
   path: string
   /** What would be sent; undefined while the form lacks something. */
   body?: Filled
-  /** The act is on its way: a preview that sets out after it would be refused as out of order. */
+  /** The action is being sent: a preview requested after it would be refused as out of order. */
   held?: boolean
 }>()
 

@@ -4,7 +4,7 @@ import { ElMessageBox } from 'element-plus'
 import 'element-plus/es/components/message-box/style/css'
 import { act } from './say'
 
-/** A masked number. The whole one is shown to who says why; the trail keeps it. */
+/** A masked number. The whole number is shown to a user who gives a reason, which the audit log records. */
 const props = defineProps<{ phone: string, /** Asks the server for the whole number. */ show: (reason: string) => Promise<string> }>()
 /** Said once, it may stand for other numbers beside this one. */
 const reason = defineModel<string>('reason', { default: '' })

@@ -12,7 +12,7 @@ export function fieldsOf(path: string): readonly AskedField[] | undefined {
   })?.[1]
 }
 
-/** Whether an act on the thing at this address asks for ticks. */
+/** Whether an action on the entity at this address asks for ticks. */
 export const isTicked = (thing: string) => Object.entries(forms).some(([known, fields]) =>
   known.startsWith(`${thing.replace(/[^/]+$/, '{}')}/`) && fields.some(field => field.kind === 'ticks'))
 
@@ -56,7 +56,7 @@ export interface Asking {
   order?: readonly string[]
   /** What is sent besides, or in place of, what was entered. */
   more?: (entered: Filled) => Filled
-  /** `previewPath` of the act: its papers are read beside the form. */
+  /** `previewPath` of the action: its papers are read beside the form. */
   preview?: string | null
   /** A control needs more room than a small dialog has. */
   wide?: boolean
@@ -68,7 +68,7 @@ export interface Asking {
 export const ownField = (key: string, label: string, kind: AskedField['kind'], more: Partial<FittedField> = {}): FittedField =>
   ({ key, label, kind, required: true, most: 500, hint: '', example: '', ...more })
 
-/** The form of an act that takes a reason alone. */
+/** The form of an action that takes only a reason. */
 export const reasonFor = (word: string) => [ownField('reason', word.endsWith('理由') ? '理由' : `${word}的理由`, 'long', { most: 8000 })]
 
 export const fitted = (fields: readonly AskedField[], fit: Fit = {}): FittedField[] =>

@@ -5,7 +5,7 @@ import { answerText, isFinding, type Asked, type FormAnswer, type FormQuestion }
 
 export type Wording = Schemas['FormWording']
 
-/** A change of an answer, made of the answer as it stands when the change has its turn. */
+/** A change of an answer, computed from the answer as it stands when the change is applied. */
 export type Change = (before: FormAnswer) => Partial<FormAnswer>
 
 export const ended = (text: string) => /[。！？]$/.test(text.trim()) || !text.trim() ? text.trim() : `${text.trim()}。`
@@ -97,7 +97,7 @@ export const writingOwn = (question: FormQuestion, own: string) => reword(questi
 
 /** What an answer states. Where the question asks whether something is wrong, that is only what the officer chose or wrote. */
 export function statement(question: FormQuestion, { answer, note }: FormAnswer) {
-  // In a repeat the same sentence is said of several things, so it names its own.
+  // In a repeat the same sentence is said of several items, so it names its item.
   const entry = question.repeat ? /^.*?（第\d+项）/.exec(question.question)?.[0] ?? '' : ''
   if (cleanAnswer(question)) return note.trim() && entry + ended(note)
   const { says } = question

@@ -1,9 +1,9 @@
 import type { Schemas } from '@/api/served'
 
-/** What the server offers next on a thing, and why it cannot be done yet. */
+/** An action that the server offers next on an entity, and why it cannot be taken yet. */
 export type NextAct = Schemas['NextAct']
 
-/** One of the next lawful acts as a button. */
+/** One of the next lawful actions as a button. */
 export interface FileAct {
   key: string
   word: string
@@ -17,6 +17,6 @@ export interface FileAct {
   confirm?: string
 }
 
-/** The server's next acts as buttons. A page may add how one looks; which there are, and why not, is the server's word alone. */
+/** The server's next actions as buttons. A page may add how a button looks; the server alone decides which actions there are, and why one is refused. */
 export const buttons = (next: readonly NextAct[] | undefined, looks: Record<string, Partial<FileAct>> = {}): FileAct[] =>
   (next ?? []).map(({ act, word, blocked, mendPath }) => ({ key: act, word, refused: blocked ?? undefined, mendPath: mendPath ?? undefined, ...looks[act] }))

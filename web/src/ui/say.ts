@@ -19,7 +19,7 @@ export function sayDone(text: string) {
 
 const showing = new Set<string>()
 
-/** Shows any thrown thing: what, why, what next, and its code. */
+/** Shows any thrown value: what, why, what next, and its code. */
 export function sayProblem(thrown: unknown) {
   const problem = asProblem(thrown)
   if (problem.status === 401) return
@@ -33,7 +33,7 @@ export function sayProblem(thrown: unknown) {
   ElMessage({ type: 'error', message, duration: 8000, showClose: true, onClose: () => showing.delete(text) })
 }
 
-/** Runs an act; a refusal is shown and answered with undefined. */
+/** Runs an action; on a refusal, shows it and returns undefined. */
 export async function act<T>(work: () => Promise<T>, done?: string): Promise<T | undefined> {
   try {
     const value = await work()

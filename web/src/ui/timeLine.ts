@@ -6,7 +6,7 @@ export interface TimeLineEntry {
   title: string
   /** Person and unit. */
   who?: string | null
-  /** Opinion, cause, words of the act. */
+  /** Opinion, cause or text given with the action. */
   reason?: string | null
   /** Page with more. */
   path?: string | null
@@ -21,7 +21,7 @@ interface Step { id?: string, at: string, title: string, personName: string, pos
 const pushed = /escalate|urge|return|sendBack|send-back|doubt|challenged/
 const turnedDown = /uphold|refuse/
 
-/** Steps of the server as lines of the time line. */
+/** The server's history entries as lines for display. */
 export const linesOf = (steps: readonly Step[]): TimeLineEntry[] => steps.map((step, at) => ({
   id: step.id ?? `${step.at}-${at}`, at: step.at, title: step.title, who: step.post ? `${step.personName} · ${step.post}` : step.personName,
   reason: step.reason, path: step.path, tone: turnedDown.test(step.kind) ? 'bad' : pushed.test(step.kind) ? 'near' : undefined,

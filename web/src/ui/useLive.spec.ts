@@ -86,7 +86,7 @@ it('opens no line for a tab that begins hidden', () => {
 })
 
 it('asks a busy house no faster than it answers, but at once after an act', async () => {
-  // What other tests have sent a moment ago would count as an act.
+  // What other tests have sent a moment ago would count as a user's action.
   await vi.advanceTimersByTimeAsync(15_000)
   const asked: { unasked: boolean, answer: () => void }[] = []
   vi.stubGlobal('fetch', (request: Request) => new Promise(resolve => {

@@ -10,8 +10,8 @@ let source: EventSource | undefined
 let retry = 2_000
 let broken = false
 
-// One stream for the whole tab, open while anybody listens and the tab is shown: a browser has only six lines to a
-// house without HTTP/2, over all its tabs.
+// One stream for the whole tab, open while anybody listens and the tab is shown: without HTTP/2 a browser has only six connections to a server, over all its
+// tabs.
 function open() {
   if (source || hearers.size === 0 || document.visibilityState === 'hidden') return
   source = new EventSource('/api/live')
@@ -60,7 +60,7 @@ const attended = () => location.pathname === '/duty' || justActed()
 const waiting = new Set<() => void>()
 let looking = false
 
-// A tab looks at one thing at a time, and at none twice for one wait: so a busy house is asked no faster than it answers.
+// A tab runs one refresh at a time, and none twice for one wait: so a busy server is asked no faster than it answers.
 async function inTurn(look: () => void) {
   waiting.add(look)
   if (looking) return
@@ -83,10 +83,8 @@ export function useLive(topics: Topic | readonly Topic[], lookAgain: () => void,
   listen(topics, lookAgain, within, () => true)
 }
 
-/**
- * The same for the page of one thing. Where a signal says which things changed, it calls back only if one of the answers names one of them.
- * An answer that is missing or on its way may name anything.
- */
+/** Live updates for the detail page of one entity. Where a signal says which entities changed, this calls back only if one of the answers names one of them. An
+ * answer that is missing or on its way may name anything. */
 export function useLiveFor(shown: Load<unknown> | Load<unknown>[], topics: Topic | readonly Topic[], lookAgain: () => void) {
   listen(topics, lookAgain, 500, ids => [shown].flat().some(({ data, loading, problem }) => {
     if (data.value === undefined || loading.value || problem.value) return true

@@ -2,7 +2,7 @@ using Qingjian.Ambient.Laboratories.Stations;
 
 namespace Qingjian.Ambient.Appraisal.Audits;
 
-/// <summary>登记核查, with the station's capability of this moment.</summary>
+/// <summary>登记核查: registers an audit with a snapshot of the station's current capability.</summary>
 internal static class BeginStationAudit
 {
     internal sealed record Request(

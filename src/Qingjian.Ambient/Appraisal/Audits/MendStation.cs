@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Appraisal.Audits;
 
-/// <summary>报告整改.</summary>
+/// <summary>报告整改: the audited station reports how it has rectified the findings.</summary>
 internal sealed class MendStation(FileStore files) : EntityAction<StationAudit, MendStation.Request>
 {
     internal sealed record Request(

@@ -44,28 +44,29 @@ internal sealed class StationAudit : IStateful<StationAuditState>
     [FormField("核查日期")]
     public DateOnly Day { get; init; }
 
-    /// <summary>What was looked at.</summary>
+    /// <summary>What the audit examined.</summary>
     [FormField("核查内容", MaxLength = 500)]
     public required string Scope { get; init; }
     public required string AuditorId { get; init; }
     public required string Auditor { get; init; }
     public required string AuditorDivision { get; init; }
 
-    /// <summary>As it stood when the audit was entered.</summary>
+    /// <summary>The station's capability when the audit was registered.</summary>
     public IReadOnlyList<CapabilityCheck> Capability { get; init; } = [];
     public IReadOnlyList<StationFinding> Findings { get; set; } = [];
 
-    /// <summary>The last one holds; those before it were sent back.</summary>
+    /// <summary>The station's rectification reports. The last report is the current one; the earlier ones were sent back.</summary>
     public IReadOnlyList<StationMending> Mendings { get; set; } = [];
     public DateTimeOffset? DueAt { get; set; }
     public DateTimeOffset BegunAt { get; init; }
 
-    /// <summary>When it came into its state.</summary>
+    /// <summary>When the audit entered its current state.</summary>
     public DateTimeOffset Since { get; set; }
     public StationAuditState State { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Why somebody may not act for the auditors. A colleague may, unless he is of the station or spoke for it.</summary>
+    /// <summary>Refuses a caller who may not act for the auditors. A colleague of the auditor may act, unless they belong to the station or reported a
+    /// rectification for it.</summary>
     public Refusal? NotAuditing(Caller caller) =>
         AuditorDivision.StartsWith(caller.Division, StringComparison.Ordinal)
         && caller.OrganisationId != LaboratoryId

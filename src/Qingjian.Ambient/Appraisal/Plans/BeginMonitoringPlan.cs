@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Appraisal.Plans;
 
-/// <summary>编制方案. It begins with the lines of the year before, where there are any.</summary>
+/// <summary>编制方案: creates a plan, starting with the lines of the previous year's plan if there is one.</summary>
 internal static class BeginMonitoringPlan
 {
     internal sealed record Request([FormField("区县")] string Division, [FormField("年度", Hint = "上一年有方案的，先带入它的点位和项目。")] int Year);

@@ -35,7 +35,7 @@ internal enum MonitoringPace
 
 internal sealed record PlannedFactor(string Code, string Name);
 
-/// <summary>What is to be measured at a site, how often, and in which months; both are included.</summary>
+/// <summary>Which factors are to be measured at a site, how often, and in which months. The first and last months are included.</summary>
 internal sealed record MonitoringTask(string SiteId, string Site, MonitoringPace Pace, IReadOnlyList<PlannedFactor> Factors, int FirstMonth, int LastMonth)
 {
     public bool IsAutomatic() => Pace is MonitoringPace.Hourly or MonitoringPace.FourHourly;
@@ -52,7 +52,7 @@ internal sealed class MonitoringPlan : IStateful<MonitoringPlanState>
     public string? SubmitterId { get; set; }
     public DateTimeOffset BegunAt { get; init; }
 
-    /// <summary>When it came into its state.</summary>
+    /// <summary>When the plan entered its current state.</summary>
     public DateTimeOffset Since { get; set; }
     public MonitoringPlanState State { get; set; }
     public long Version { get; set; }

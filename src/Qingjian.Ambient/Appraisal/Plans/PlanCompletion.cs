@@ -3,15 +3,15 @@ using Qingjian.Ambient.Sites;
 
 namespace Qingjian.Ambient.Appraisal.Plans;
 
-/// <summary>The periods of a line that end in one month; each factor in each period is one.</summary>
-/// <param name="Ended">They are over. Of automatic lines only those that are over are counted at all.</param>
-/// <param name="Missing">Factors that lack a value in some of them.</param>
+/// <summary>The periods of a plan line that end in one month. Each factor in each period counts as one measurement.</summary>
+/// <param name="Ended">Whether the periods are over. For automatic lines, only periods that are over are counted at all.</param>
+/// <param name="Missing">Factors that lack a value in some of the periods.</param>
 internal sealed record PlannedMonth(int Month, int Due, int Done, bool Ended, IReadOnlyList<string> Missing);
 
-/// <param name="Due">Of the periods that are over.</param>
+/// <param name="Due">The number of measurements due in the periods that are over.</param>
 internal sealed record MonitoringTaskTally(MonitoringTask Line, bool Automatic, IReadOnlyList<PlannedMonth> Months, int Due, int Done);
 
-/// <summary>Counts a plan against the values that came. Several values in one period count once, and make up for no other period.</summary>
+/// <summary>Compares a plan with the values received. Several values in one period count once and do not make up for another period.</summary>
 internal sealed class PlanCompletion(ISites sites, AmbientDb db)
 {
     public async Task<List<MonitoringTaskTally>> Of(MonitoringPlan plan, CancellationToken ct)
@@ -46,7 +46,7 @@ internal sealed class PlanCompletion(ISites sites, AmbientDb db)
             if (last < line.FirstMonth)
                 continue;
             var (from, until) = (After(year, last - length), After(year, last));
-            // What was sought and not found has been measured.
+            // A result below the detection limit counts as measured.
             bool Came(string code) => samples.Exists(row => row.At >= from && row.At < until && row.Present(code) is { Flaw: null or ValueFlaw.Undetected });
             List<string> missing = [.. line.Factors.Where(factor => !Came(factor.Code)).Select(factor => factor.Name)];
             yield return new(last, line.Factors.Count, line.Factors.Count - missing.Count, until <= now, missing);

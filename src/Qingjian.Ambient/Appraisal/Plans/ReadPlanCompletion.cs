@@ -2,12 +2,12 @@ using Qingjian.Ambient.Contract;
 
 namespace Qingjian.Ambient.Appraisal.Plans;
 
-/// <summary>How far a plan is done, and the sites that it could name.</summary>
+/// <summary>Reads a plan's completion and the sites that can be added to the plan.</summary>
 internal static class ReadPlanCompletion
 {
     internal sealed record Choice(string Id, string Name, IReadOnlyList<PlannedFactor> Factors);
 
-    /// <param name="Sites">Those of the county that are in use.</param>
+    /// <param name="Sites">The county's sites that are in use.</param>
     internal sealed record View(long Version, IReadOnlyList<MonitoringTaskTally> Lines, IReadOnlyList<Choice> Sites);
 
     public static async Task<Outcome<View>> Handle([ById<AmbientDb>] MonitoringPlan plan, PlanCompletion completion, ISites sites, CancellationToken ct)

@@ -2,7 +2,7 @@ using Qingjian.Ambient.Laboratories.Stations;
 
 namespace Qingjian.Ambient.Appraisal.Rounds;
 
-/// <summary>报送结果 for a station of one's area; until the last day it may be sent anew.</summary>
+/// <summary>报送结果 for a station in the caller's area. The result may be resubmitted until the deadline.</summary>
 internal sealed class AnswerBlindSample : EntityAction<BlindRound, AnswerBlindSample.Request>
 {
     internal sealed record Request(

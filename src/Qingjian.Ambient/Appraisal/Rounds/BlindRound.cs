@@ -27,8 +27,8 @@ internal enum BlindVerdict
     Unanswered,
 }
 
-/// <summary>The part of one station.</summary>
-/// <param name="Score">Relative error in percent, or z; set with the verdict at the close.</param>
+/// <summary>One station's answer in a round.</summary>
+/// <param name="Score">The relative error in percent, or the z-score. Set with the verdict when the round closes.</param>
 internal sealed record BlindAnswer(
     string LaboratoryId,
     string Laboratory,
@@ -40,7 +40,7 @@ internal sealed record BlindAnswer(
     BlindVerdict? Verdict = null
 );
 
-/// <summary>盲样考核: one sample of known content, sent to the stations. Until the close no value leaves this row.</summary>
+/// <summary>盲样考核: one sample of known content, sent to the stations. No value is disclosed until the round closes.</summary>
 internal sealed class BlindRound : IStateful<BlindRoundState>, IShared
 {
     public required string Id { get; init; }

@@ -5,7 +5,7 @@ namespace Qingjian.Ambient.Appraisal.Rounds;
 
 internal static class BlindRoundStateMachine
 {
-    // A true value that was mistyped shows only at the close, so a closed round can be made void too; by a head, since it takes verdicts away.
+    // A mistyped true value is noticed only when the round closes, so a closed round can also be voided. A head must do this, because it removes verdicts.
     public static readonly StateMachine<BlindRound, BlindRoundState> Table = new StateMachine<BlindRound, BlindRoundState>("blind-round", "盲样考核")
         .UserAction<AnswerBlindSample, AnswerBlindSample.Request>("answer", "报送结果", Permission.ReviewData, From(Open))
         .ForGuests()

@@ -2,8 +2,9 @@ namespace Qingjian.Ambient.Appraisal.Rounds;
 
 internal static class ListBlindRounds
 {
-    /// <param name="Revealed">The true value, null until the close. Under another name than the thing's, so that the list cannot be sorted by it.</param>
-    /// <param name="Spread">The standard deviation, which hints at it: the same.</param>
+    /// <param name="Revealed">The true value, null until the round closes. Named differently from the entity's property, so that the list cannot be sorted by
+    /// it.</param>
+    /// <param name="Spread">The standard deviation. It hints at the true value, so it is hidden and named differently too.</param>
     internal sealed record Row(
         string Id,
         string Title,

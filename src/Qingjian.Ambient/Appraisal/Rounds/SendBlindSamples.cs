@@ -2,10 +2,10 @@ using Qingjian.Ambient.Laboratories.Stations;
 
 namespace Qingjian.Ambient.Appraisal.Rounds;
 
-/// <summary>发放盲样 to every station of the area that is accredited for the item. The sender's own knows the value, and takes no part.</summary>
+/// <summary>发放盲样 to every station of the area that is accredited for the item. The sender's own station knows the value and does not take part.</summary>
 internal static class SendBlindSamples
 {
-    // Errors are divided by true value and standard deviation.
+    // The smallest true value and standard deviation allowed, because errors are divided by them.
     private const decimal Min = 1 / Concentration.Max;
 
     internal sealed record Request(

@@ -26,8 +26,8 @@ internal enum AppraisalMeasure
     Audit,
 }
 
-/// <param name="LeastWeight">A county whose figures weigh less together gets neither points nor rank.</param>
-/// <param name="Deductions">From the hundred points of an audit, for each finding.</param>
+/// <param name="LeastWeight">A county whose indicators with data have a lower total weight gets neither points nor a rank.</param>
+/// <param name="Deductions">The points deducted from an audit's 100 points for each finding, by severity.</param>
 internal sealed record AppraisalRules(
     bool ExampleOnly,
     decimal LeastWeight,
@@ -35,6 +35,6 @@ internal sealed record AppraisalRules(
     IReadOnlyDictionary<StationFault, decimal> Deductions
 )
 {
-    /// <param name="Full">The percentage that earns the whole weight; less earns its share.</param>
+    /// <param name="Full">The percentage that earns the whole weight. A lower percentage earns a proportional share.</param>
     internal sealed record Indicator(AppraisalMeasure Measure, decimal Weight, decimal Full);
 }

@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Appraisal.Scores;
 
-/// <summary>审定: from now on the counties read it too.</summary>
+/// <summary>审定: approves the appraisal, after which the counties can read it too.</summary>
 internal sealed class ConcludeAppraisal : EntityAction<YearAppraisal, ConcludeAppraisal.Request>
 {
     internal sealed record Request(long Version, [FormField("审定意见", MaxLength = 1000, Hint = "审定后各区县都能看到评分表和这条意见。")] string Conclusion) : IRequest;

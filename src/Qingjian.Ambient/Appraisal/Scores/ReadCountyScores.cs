@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Appraisal.Scores;
 
-/// <summary>The sheet as things stand, and any sheet as a table.</summary>
+/// <summary>Reads the current score sheet, and exports a current or submitted sheet as a spreadsheet.</summary>
 internal static class ReadCountyScores
 {
     private const string NoData = "无数据";

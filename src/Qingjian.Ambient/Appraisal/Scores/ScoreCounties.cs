@@ -5,7 +5,7 @@ using Qingjian.Ambient.Laboratories.Stations;
 
 namespace Qingjian.Ambient.Appraisal.Scores;
 
-/// <summary>Counts the score sheet of the caller's counties as things stand now.</summary>
+/// <summary>Calculates the score sheet of the caller's counties from the current data.</summary>
 internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompletion completion, IDivisions divisions)
 {
     private const int FirstYear = 2000;
@@ -72,7 +72,7 @@ internal sealed class ScoreCounties(AmbientDb db, AppraisalLaw law, PlanCompleti
                 + $"{string.Join("，", rules.Deductions.Select(each => $"每个{each.Key.InChinese()}问题扣{each.Value}分"))}，扣完为止。",
         };
 
-    // Above a city, those of the cities that have a station or something counted.
+    // Lists the counties to score. For a caller above city level, these are the counties of the cities that have a station or a counted record.
     private async Task<List<Division>> Counties(List<Counted> counted, CancellationToken ct)
     {
         var known = (await db.Set<Laboratory>().Select(each => each.Division).ToListAsync(ct)).Concat(counted.Select(each => each.County));

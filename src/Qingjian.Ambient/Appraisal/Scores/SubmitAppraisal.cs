@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Appraisal.Scores;
 
-/// <summary>提交审定: the sheet is counted once more, and kept.</summary>
+/// <summary>提交审定: recalculates the score sheet and stores it for approval.</summary>
 internal static class SubmitAppraisal
 {
     internal sealed record Request([FormField("年度", Hint = "按此刻的数据计分并固定下来，之后到达的数据不再改变它。")] int Year);

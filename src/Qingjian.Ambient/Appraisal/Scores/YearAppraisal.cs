@@ -12,14 +12,14 @@ internal enum YearAppraisalState
     Withdrawn,
 }
 
-/// <summary>The score sheet of a city as it was laid before a head. Values that come later change nothing in it.</summary>
+/// <summary>The score sheet of a city as it was submitted to a head. Values that arrive later do not change it.</summary>
 [TamperEvident("monitoring-appraisal", nameof(Id))]
 internal sealed class YearAppraisal : IStateful<YearAppraisalState>, IShared
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
 
-    /// <summary>Its counties, once it is concluded.</summary>
+    /// <summary>The counties on the sheet, which may read the appraisal once it is concluded.</summary>
     public string Guests { get; set; } = "";
     public int Year { get; init; }
     public required CountyScores Sheet { get; init; }

@@ -1,9 +1,9 @@
 namespace Qingjian.Ambient.Episodes.Plan;
 
-/// <summary>A measure as plans word it, and by how much it cuts production.</summary>
-/// <param name="Percent">Null where the words do not tell, as when one of an unknown number of lines stops.</param>
+/// <summary>A measure as worded in a plan, and the percentage by which it cuts production.</summary>
+/// <param name="Percent">Null if the wording does not determine it, as when one of an unknown number of production lines stops.</param>
 /// <param name="Wording">What the plan says beyond the percentage; empty when nothing.</param>
-/// <param name="Why">How the one follows from the other, where that is not plain.</param>
+/// <param name="Why">How the percentage follows from the wording, where that is not obvious.</param>
 internal sealed partial record CutMeasure(int? Percent, string Wording, string? Why = null)
 {
     public static CutMeasure Read(string typed)
@@ -36,7 +36,7 @@ internal sealed partial record CutMeasure(int? Percent, string Wording, string? 
             return EmissionCut.Stop;
         if (None().IsMatch(clause))
             return 0;
-        // A bare 1 is what an office program makes of 100%.
+        // A bare 1 is how a spreadsheet program stores 100%.
         if (Share().Match(clause) is not { Success: true } share || clause == "1")
             return null;
         var percent = int.Parse(share.Groups["percent"].ValueSpan, CultureInfo.InvariantCulture);

@@ -8,7 +8,7 @@ internal sealed class EmissionCut : IDivisionScoped, IVersioned
     public const int Stop = 100;
     public const int LongestWording = 500;
 
-    /// <summary>That of the enterprise.</summary>
+    /// <summary>The id of the enterprise.</summary>
     public required string Id { get; init; }
     public required string EnterpriseName { get; init; }
     public required string Division { get; init; }
@@ -16,12 +16,13 @@ internal sealed class EmissionCut : IDivisionScoped, IVersioned
     public int Orange { get; init; }
     public int Red { get; init; }
 
-    /// <summary>What the plan says of each level beyond its percentage: which lines stop, which lorries stay. Empty when nothing.</summary>
+    /// <summary>What the plan says about each level beyond its percentage, such as which lines stop and which lorries may not run. Empty if it says nothing
+    /// more.</summary>
     public string YellowWording { get; init; } = "";
     public string OrangeWording { get; init; } = "";
     public string RedWording { get; init; } = "";
 
-    /// <summary>Of a day of usual production.</summary>
+    /// <summary>The emissions on one day of normal production.</summary>
     public required AirMasses Daily { get; init; }
     public long Version { get; set; }
 
@@ -41,7 +42,7 @@ internal sealed class EmissionCut : IDivisionScoped, IVersioned
             _ => $"限产{percent}%",
         };
 
-    /// <summary>As the list shows it and the import reads it again: 停产〔涉气工序停产〕.</summary>
+    /// <summary>Formats a measure as the list shows it and the import reads it back: 停产〔涉气工序停产〕.</summary>
     public static string InWords(int percent, string wording) => wording.Length > 0 ? $"{InWords(percent)}〔{wording}〕" : InWords(percent);
 
     public string InWords() => string.Join('，', Enum.GetValues<ControlLevel>().Select(level => $"{level.InChinese()}{InWords(At(level))}"));
@@ -67,7 +68,7 @@ internal sealed record AirMasses(decimal? Dust, decimal? Sulphur, decimal? Nitro
 
     public AirMasses Times(decimal share) => new(Dust * share, Sulphur * share, Nitrogen * share, Organics * share);
 
-    /// <summary>Rounded to tenths; null where none of them knows.</summary>
+    /// <summary>Sums each pollutant, rounded to tenths. A sum is null if no item has a value for that pollutant.</summary>
     public static AirMasses Sum(IEnumerable<AirMasses> masses)
     {
         var all = masses.ToList();

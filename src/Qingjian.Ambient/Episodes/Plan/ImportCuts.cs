@@ -59,7 +59,7 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
                 cells.Fault(Owners.EnterpriseTitle, $"{seen[enterprise.Id]}已经有这家企业；有几条生产线的，请合为一行，按全厂填写。");
             var known = plan.GetValueOrDefault(enterprise?.Id ?? "");
             var cut = Read(cells, enterprise, known);
-            // Columns that were not recognised would leave a plan that asks nothing of anybody.
+            // If the measure columns were not recognised, the imported plan would require no cuts at all.
             if (known is null && cells.Text(Yellow).Length + cells.Text(Orange).Length + cells.Text(Red).Length == 0)
                 cells.Fault(Red, "三个级别的措施都没有读到，请核对列对应；确实不限产的，请写“不限产”。");
             if (cells.IsGood && cut.Fault() is { } fault)
@@ -98,7 +98,7 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
             Also = [.. names.SelectMany(name => new[] { name, $"{name}排放量", $"{name}日排放量" })],
         };
 
-    // A blank cell takes nothing away.
+    // A blank cell keeps the existing value.
     private static EmissionCut Read(Cells cells, SourceEnterprise? enterprise, EmissionCut? known)
     {
         var yellow = MeasureOf(cells, Yellow, known?.Yellow ?? 0, known?.YellowWording ?? "");
@@ -135,7 +135,7 @@ internal sealed class ImportCuts(AmbientDb db, ISources sources, LiveSignals liv
             return (percent, wording);
         }
         var read = CutMeasure.Read(text);
-        // Words that were settled in an earlier import are not asked again.
+        // If an earlier import settled the percentage for this wording, the user is not asked again.
         var cut = read.Percent ?? (read.Wording.Length > 0 && read.Wording == wording ? percent : null);
         if (cut is null && read.Wording.Length == 0)
             cells.Fault(title, $"读不懂“{text}”，请写{Measures}。");

@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Episodes.Plan;
 /// <summary>Enters, changes and removes one enterprise of the plan. A level that is in force keeps the plan that it began with.</summary>
 internal static class KeepCuts
 {
-    /// <param name="Version">Of the row that is changed; none for a new one.</param>
+    /// <param name="Version">The version of the row being changed; null for a new row.</param>
     internal sealed record Request(
         [FormField("企业")] string EnterpriseId,
         [FormField("黄色预警压减（%）", Hint = "0为不限产，100为停产")] int Yellow,

@@ -18,7 +18,7 @@ internal static class ListCuts
         string RedWording
     );
 
-    /// <param name="Saved">In a day.</param>
+    /// <param name="Saved">The emissions saved per day.</param>
     internal sealed record Total(ControlLevel Level, int Stopped, int Limited, AirMasses Saved);
 
     private static readonly ListDefinition<EmissionCut, Row> Definition = new(

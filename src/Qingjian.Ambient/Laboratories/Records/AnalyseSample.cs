@@ -3,11 +3,11 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Ambient.Laboratories.Records;
 
-/// <summary>录入分析: one item, by whoever analysed it. An item that is entered again sets the earlier analysis aside.</summary>
+/// <summary>录入分析: the analyst enters one item. Entering an item again strikes out its earlier analysis.</summary>
 internal sealed class AnalyseSample(AmbientDb db, LaboratoryLaw law, IInstrumentRegister register, FileStore files, SiteResults results)
     : EntityAction<LabSample, AnalyseSample.Request>
 {
-    // Recoveries are divided by it.
+    // The smallest spike allowed, because the recovery is divided by the spike.
     private const decimal MinSpike = 1 / Concentration.Max;
 
     internal sealed record Request(

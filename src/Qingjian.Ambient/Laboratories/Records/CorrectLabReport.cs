@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Laboratories.Records;
 
-/// <summary>更正: the sample takes all three steps again. Its report holds until the next is signed.</summary>
+/// <summary>更正: the sample goes through analysis, review and signing again. Its report stays valid until the next one is signed.</summary>
 internal sealed class CorrectLabReport : EntityAction<LabSample, ReasonRequest>
 {
     public override Task<Refusal?> Execute(LabSample entity, ReasonRequest request, UnitOfWork work)

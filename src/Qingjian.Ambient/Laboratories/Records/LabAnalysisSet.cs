@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Ambient.Laboratories.Records;
 
-/// <summary>Every analysis that was entered, those set aside too: failed controls are found among them.</summary>
+/// <summary>Every analysis that was entered, including struck ones, because that is where failed controls are found.</summary>
 internal sealed class LabAnalysisSet(AmbientDb db) : IDataset
 {
     private sealed record Row(LabSample Sample, LabAnalysis Made)

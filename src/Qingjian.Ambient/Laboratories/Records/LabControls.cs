@@ -2,19 +2,20 @@ using Qingjian.Ambient.Laboratories.Stations;
 
 namespace Qingjian.Ambient.Laboratories.Records;
 
-/// <summary>Judges blanks, duplicates and spikes. Limits are held against unrounded figures.</summary>
+/// <summary>Judges blanks, duplicates and spikes. Unrounded figures are compared with the limits.</summary>
 internal sealed class LabControls(ControlLimits limits, AccreditedItem item)
 {
     private const byte DecimalsWithoutLimit = 2;
 
-    // Three digits count.
+    // The smallest number with three significant digits.
     private const int FullDigits = 100;
 
     private readonly ControlLimits.Item? own = limits.Of(item.Matrix, item.Name);
 
     public int? HoldingHours => item.HoldingHours ?? own?.HoldingHours;
 
-    /// <summary>Forms drop last noughts. The result gets them back, up to the decimals of the detection limit and to three digits: 0.5 is 0.500.</summary>
+    /// <summary>Forms drop trailing zeros. This restores them, up to the decimals of the detection limit and three significant digits: 0.5 becomes
+    /// 0.500.</summary>
     public decimal Result(decimal value, decimal? duplicate)
     {
         var result = Mean(value, duplicate);
@@ -23,7 +24,7 @@ internal sealed class LabControls(ControlLimits limits, AccreditedItem item)
         return result;
     }
 
-    // It has the decimals of the readings (GB/T 8170), or those of the detection limit.
+    // The mean is rounded to the decimals of the readings (GB/T 8170), or to those of the detection limit.
     private decimal Mean(decimal value, decimal? duplicate)
     {
         if (duplicate is not { } other)

@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Laboratories.Records;
 /// <summary>The text of 样品检测报告.</summary>
 internal static class LabReportWords
 {
-    // So many notes go with the seal, and take the last result along. More of them fill a page by themselves.
+    // Up to this many notes stay on the page of the seal and take the last result with them. More notes fill a page by themselves.
     private const int NotesOfEnding = 10;
 
     public static IReadOnlyList<Block> Of(LabSample sample, string certificate, LabHand signature, LabReport? before, PaperHead head)

@@ -23,7 +23,7 @@ internal enum LabSampleState
 /// <summary>Who took a step, and when.</summary>
 internal sealed record LabHand(string PersonId, string Name, DateTimeOffset At);
 
-/// <param name="Analyses">Places in <see cref="LabSample.Analyses"/> of those that it reports.</param>
+/// <param name="Analyses">The indexes in <see cref="LabSample.Analyses"/> of the analyses that the report covers.</param>
 internal sealed record LabReport(string PaperId, string Number, IReadOnlyList<int> Analyses, LabHand Review, LabHand Signature);
 
 /// <summary>A sample in the laboratory, from its receipt to its signed report.</summary>
@@ -32,7 +32,7 @@ internal sealed class LabSample : IStateful<LabSampleState>, IHoldsFiles
 {
     public required string Id { get; init; }
 
-    /// <summary>That of the station.</summary>
+    /// <summary>The division of the station.</summary>
     public required string Division { get; init; }
     public required string Number { get; init; }
     public required string LaboratoryId { get; init; }
@@ -54,22 +54,22 @@ internal sealed class LabSample : IStateful<LabSampleState>, IHoldsFiles
     public DateTimeOffset ReceivedAt { get; init; }
     public required string ReceivedBy { get; init; }
 
-    /// <summary>All that were ever entered, in their order: none is taken out.</summary>
+    /// <summary>Every analysis ever entered, in order. None is removed.</summary>
     public IReadOnlyList<LabAnalysis> Analyses { get; set; } = [];
 
     /// <summary>Why items that were asked for have no result.</summary>
     public string? Omission { get; set; }
 
-    /// <summary>Of the analyses that stand now; null until they have one.</summary>
+    /// <summary>The review of the current analyses; null until they have been reviewed.</summary>
     public LabHand? Review { get; set; }
 
-    /// <summary>The last one holds; those before it were corrected.</summary>
+    /// <summary>The last report is the valid one; the earlier ones were corrected.</summary>
     public IReadOnlyList<LabReport> Reports { get; set; } = [];
 
     /// <summary>Why the last report is being corrected, or was.</summary>
     public string? Correction { get; set; }
 
-    /// <summary>When it came into its state.</summary>
+    /// <summary>When the sample entered its current state.</summary>
     public DateTimeOffset Since { get; set; }
     public LabSampleState State { get; set; }
     public long Version { get; set; }
@@ -82,10 +82,10 @@ internal sealed class LabSample : IStateful<LabSampleState>, IHoldsFiles
             ? string.Join("、", items)
             : null;
 
-    /// <summary>Who may take no further step.</summary>
+    /// <summary>The ids of the analysts and the reviewer, who may not take a further step.</summary>
     public List<string> Hands() => [.. Counting().Select(each => each.Analyst).Append(Review).OfType<LabHand>().Select(hand => hand.PersonId).Distinct()];
 
-    /// <summary>Sets aside the analysis of an item that counts.</summary>
+    /// <summary>Strikes out the valid analysis of an item.</summary>
     public void Strike(string item, string reason, UnitOfWork work) =>
         Analyses = [
             .. Analyses.Select(each =>

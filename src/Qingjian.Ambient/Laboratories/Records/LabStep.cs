@@ -2,7 +2,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Ambient.Laboratories.Records;
 
-/// <summary>A step after the analysis. Nobody takes two, and a calibration that was withdrawn meanwhile stops it.</summary>
+/// <summary>A step after the analysis. No person may take two steps, and the step is refused if a calibration has since been withdrawn.</summary>
 internal abstract class LabStep(IInstrumentRegister register) : EntityAction<LabSample, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(LabSample entity, UnitOfWork work)

@@ -4,8 +4,8 @@ namespace Qingjian.Ambient.Laboratories.Records;
 
 internal static class ListLabSamples
 {
-    /// <param name="Results">The items that count, in words.</param>
-    /// <param name="Doubts">In words; empty without any.</param>
+    /// <param name="Results">The valid results, as text.</param>
+    /// <param name="Doubts">Warnings about the sample, as text; empty if there are none.</param>
     internal sealed record Row(
         string Id,
         string Division,

@@ -4,10 +4,10 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Ambient.Laboratories.Records;
 
-/// <summary>接收样品: of a site, or a bottle that officers brought from an inspection.</summary>
+/// <summary>接收样品: receives a sample from a site, or a bottle that officers brought from an inspection.</summary>
 internal static class ReceiveLabSample
 {
-    // Forms ask for whole minutes.
+    // The tolerance when comparing times, because forms accept only whole minutes.
     public static readonly TimeSpan Slack = TimeSpan.FromMinutes(2);
 
     internal sealed record FromSite(

@@ -3,7 +3,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Ambient.Laboratories.Records;
 
-/// <summary>签发: the report goes out in the name of the station's organisation, and the results of a site become its values.</summary>
+/// <summary>签发: issues the report in the name of the station's organisation. The results of a site's sample become that site's values.</summary>
 [Issues("LAB-REPORT")]
 internal sealed class SignLabReport(IInstrumentRegister register, AmbientDb db, IOfficers officers, SiteResults results) : LabStep(register)
 {

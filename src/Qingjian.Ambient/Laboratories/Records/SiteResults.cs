@@ -4,7 +4,7 @@ using Qingjian.Ambient.Sites;
 
 namespace Qingjian.Ambient.Laboratories.Records;
 
-/// <summary>What the results of a sample are to its site: once signed, its manual values.</summary>
+/// <summary>Turns the results of a signed sample into manual values of its site.</summary>
 internal sealed class SiteResults(AmbientDb db, SiteLaw law, ValueGate gate)
 {
     private sealed record Result(string Item, string Code, SiteValue Value);
@@ -21,7 +21,8 @@ internal sealed class SiteResults(AmbientDb db, SiteLaw law, ValueGate gate)
             : null;
     }
 
-    /// <summary>Why the caller's signature cannot put them there. A county replaces at a higher site only what this sample brought.</summary>
+    /// <summary>Checks that the caller's signature may enter the results at the site. At a higher-level site, a county may replace only values that came from
+    /// this sample.</summary>
     public async Task<Refusal?> Bar(LabSample sample, CancellationToken ct)
     {
         if (sample.SiteId is null)
@@ -36,8 +37,9 @@ internal sealed class SiteResults(AmbientDb db, SiteLaw law, ValueGate gate)
             : null;
     }
 
-    /// <summary>Enters them in the commit of the signature. What an earlier report of the sample brought, and this one does not, becomes void.</summary>
-    /// <returns>Which items stay in the report alone, and why; null when all count.</returns>
+    /// <summary>Enters the results in the same commit as the signature. Values from an earlier report of the sample that this report no longer contains become
+    /// void.</summary>
+    /// <returns>A note saying which items appear only in the report, and why; null if all were entered at the site.</returns>
     public async Task<string?> Enter(LabSample sample, CancellationToken ct)
     {
         if (await SiteOf(sample, ct) is not { } site)
@@ -64,7 +66,7 @@ internal sealed class SiteResults(AmbientDb db, SiteLaw law, ValueGate gate)
             select new Result(each.Item, factor.Code, value),
         ];
 
-    // The codes whose value at the site is this sample's.
+    // Lists the factor codes whose current value at the site came from this sample.
     private async Task<List<string>> Brought(LabSample sample, CancellationToken ct) =>
         await db.Values.FindAsync([sample.SiteId, SitePeriod.Sample, sample.TakenAt], ct) is { } row
             ?
@@ -85,7 +87,7 @@ internal sealed class SiteResults(AmbientDb db, SiteLaw law, ValueGate gate)
     private static IEnumerable<FactorRule> Named(IEnumerable<FactorRule> factors, string item) =>
         factors.Where(factor => (factor.Names ?? []).Append(factor.Name).Any(name => ItemName.Same(name, item)));
 
-    // A factor would take a number without a unit for one in its own.
+    // A number without a unit is rejected, because the factor would assume its own unit.
     private static SiteValue? Read(FactorRule factor, decimal number, string unit) =>
         UnitText.Normalise(unit).Length == 0 && factor.Unit.Length > 0 ? null : factor.Read(number, unit);
 }

@@ -2,7 +2,7 @@ using Qingjian.Ambient.Laboratories.Stations;
 
 namespace Qingjian.Ambient.Laboratories.Records;
 
-/// <summary>撤销一项: it stays in the record and is reported no more.</summary>
+/// <summary>撤销一项: the analysis stays in the record but is no longer reported.</summary>
 internal sealed class StrikeAnalysis : EntityAction<LabSample, StrikeAnalysis.Request>
 {
     internal sealed record Request(long Version, [FormField("项目", MaxLength = 40)] string Item, [FormField("理由", MaxLength = 300)] string Reason) : IRequest, IHasReason;
@@ -15,7 +15,7 @@ internal sealed class StrikeAnalysis : EntityAction<LabSample, StrikeAnalysis.Re
             return Task.FromResult<Refusal?>(Refusal.OfField("lab-no-analysis", "item", "这个项目没有结果，请从已录入的项目中选择。"));
         var missing = entity.Missing();
         entity.Strike(analysis.Item, request.Reason, work);
-        // What was said of the missing items did not mean this one.
+        // The existing explanation of the missing items does not cover this item.
         if (entity.Missing() != missing)
             entity.Omission = null;
         work.AddHistory($"撤销{analysis.Item}的结果{analysis.Reported()}");

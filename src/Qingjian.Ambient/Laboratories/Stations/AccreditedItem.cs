@@ -26,10 +26,10 @@ internal sealed class AccreditedItem : IDivisionScoped
     public required string Method { get; init; }
     public string Unit { get; set; } = "";
 
-    /// <summary>Null for what has none, such as pH.</summary>
+    /// <summary>Null for an item without a detection limit, such as pH.</summary>
     public decimal? DetectionLimit { get; set; }
 
-    /// <summary>As its method gives them for the way the station preserves samples; null leaves it to the table of the law.</summary>
+    /// <summary>The holding time that the method gives for the way the station preserves samples. If null, the law table's value applies.</summary>
     public int? HoldingHours { get; set; }
     public DateOnly? ValidFrom { get; set; }
     public DateOnly ValidUntil { get; set; }

@@ -3,7 +3,7 @@ namespace Qingjian.Ambient.Laboratories.Stations;
 /// <summary>Values as laboratories give them.</summary>
 internal static class Concentration
 {
-    /// <summary>No result is larger; what is, is a slip of the finger.</summary>
+    /// <summary>No real result is larger; a larger one is a typing mistake.</summary>
     public const decimal Max = 1_000_000_000m;
 
     private static readonly (string Sign, decimal Times)[] Masses = [("mg/", 1m), ("ug/", 0.001m), ("ng/", 0.000001m)];

@@ -27,7 +27,7 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
 
     private static readonly (string, SampleMatrix)[] Matrices = [.. Enum.GetValues<SampleMatrix>().Select(each => (each.InChinese(), each))];
 
-    // Annexes write 水（含大气降水）和废水, 土壤和水系沉积物, 环境空气和废气: the first sign that fits decides.
+    // Annexes write 水（含大气降水）和废水, 土壤和水系沉积物 or 环境空气和废气, so the first keyword that matches decides the matrix.
     private static readonly (string Sign, SampleMatrix Matrix)[] Signs =
     [
         ("噪声", SampleMatrix.Noise),
@@ -96,7 +96,7 @@ internal sealed class ImportAccreditation(AmbientDb db, LiveSignals live) : IImp
         return Task.CompletedTask;
     }
 
-    // A blank cell takes nothing away. The stored detection limit holds only in the stored unit.
+    // A blank cell keeps the existing value. The stored detection limit is valid only in the stored unit.
     private static void KeepUnsaid(AccreditedItem item, AccreditedItem known)
     {
         item.HoldingHours ??= known.HoldingHours;

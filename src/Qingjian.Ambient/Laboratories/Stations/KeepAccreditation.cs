@@ -1,9 +1,10 @@
 namespace Qingjian.Ambient.Laboratories.Stations;
 
-/// <summary>The items of a station's certificate. One that is entered again is renewed; analyses keep what held when they were made.</summary>
+/// <summary>Maintains the items of a station's certificate. Entering an item again renews it; existing analyses keep the details that applied when they were
+/// made.</summary>
 internal static class KeepAccreditation
 {
-    // Longer than any certificate runs: only a mistyped year comes beyond it.
+    // Longer than any certificate is valid, so only a mistyped year exceeds it.
     private const int LongestYears = 10;
 
     // A year.
@@ -73,7 +74,7 @@ internal static class KeepAccreditation
             ValidUntil = request.ValidUntil,
         };
 
-    /// <summary>Adds the item, or renews the tracked one that is the same.</summary>
+    /// <summary>Adds the item, or renews the matching tracked item.</summary>
     public static AuditRecord Put(AmbientDb db, AccreditedItem item, AccreditedItem? known)
     {
         if (known is null)
@@ -87,11 +88,11 @@ internal static class KeepAccreditation
         return new AuditRecord("laboratory.enter-item", Laboratory.Type, item.LaboratoryId, said);
     }
 
-    // 度 and 倍 of colour come from different methods, and a report keeps them apart.
+    // The colour units 度 and 倍 come from different methods, so a report must distinguish them.
     private static string UnitOf(string typed) =>
         UnitText.Normalise(typed) switch
         {
-            // An empty cell does not say 无量纲.
+            // An empty cell does not mean 无量纲.
             _ when typed.Length == 0 => "",
             "degree" => typed,
             ['u', .. var rest] => UnitText.Shown($"μ{rest}"),

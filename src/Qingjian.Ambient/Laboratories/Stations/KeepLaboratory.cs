@@ -1,6 +1,6 @@
 namespace Qingjian.Ambient.Laboratories.Stations;
 
-/// <summary>登记监测站, and what is changed of it later.</summary>
+/// <summary>登记监测站: registers a station and amends it later.</summary>
 internal static class KeepLaboratory
 {
     private const int MaxArea = 100_000;

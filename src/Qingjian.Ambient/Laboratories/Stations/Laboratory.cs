@@ -6,12 +6,12 @@ internal sealed class Laboratory : IDivisionScoped, IVersioned
     public const string Type = "laboratory",
         Topic = "laboratories";
 
-    /// <summary>That of the organisation.</summary>
+    /// <summary>The id of the organisation.</summary>
     public required string Id { get; init; }
     public required string Division { get; init; }
     public required string Name { get; set; }
 
-    /// <summary>Of the laboratory, in square metres; null while nobody has said it.</summary>
+    /// <summary>The floor area of the laboratory in square metres; null until it is entered.</summary>
     public decimal? Area { get; set; }
 
     /// <summary>Number of its 资质认定证书; empty without one.</summary>

@@ -15,14 +15,14 @@ internal sealed class LaboratoryLaw(IOptions<StorageOptions> storage)
 
 internal sealed record StationStandard(StationStandard.Needs City, StationStandard.Needs County, IReadOnlyList<StationStandard.Kind> Equipment)
 {
-    /// <param name="Codes">Kinds of instruments, one of each.</param>
+    /// <param name="Codes">The kinds of instruments required; the station needs one of each.</param>
     internal sealed record Needs(decimal LaboratoryArea, int LeastPeople, IReadOnlyList<string> Codes, IReadOnlyList<string> AccreditedFor);
 
     internal sealed record Kind(string Code, string Name);
 }
 
-/// <param name="BlankTimes">A blank stays below so many detection limits.</param>
-/// <param name="OtherItems">Limits of whatever has none of its own.</param>
+/// <param name="BlankTimes">A blank must be below this multiple of the detection limit.</param>
+/// <param name="OtherItems">The default limits for items that have none of their own.</param>
 internal sealed record ControlLimits(
     decimal BlankTimes,
     decimal ZSatisfactory,
@@ -31,7 +31,7 @@ internal sealed record ControlLimits(
     IReadOnlyList<ControlLimits.Item> WaterFactors
 )
 {
-    /// <param name="UpTo">Mean of the two in mg/L; null in the last band.</param>
+    /// <param name="UpTo">The band's upper bound for the mean of the two readings, in mg/L; null in the last band.</param>
     internal sealed record Band(decimal? UpTo, decimal Percent);
 
     internal sealed record Between(decimal Min, decimal Max);

@@ -2,15 +2,15 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Ambient.Laboratories.Stations;
 
-/// <summary>The stations side by side, and the page of one.</summary>
+/// <summary>Lists the stations, and reads the details of one station.</summary>
 internal static class ReadLaboratories
 {
-    /// <param name="Accredited">Names of the items that hold today.</param>
+    /// <param name="Accredited">The names of the items whose accreditation is valid today.</param>
     internal sealed record Row(string Id, string Division, string Name, IReadOnlyList<CapabilityCheck> Checks, IReadOnlyList<string> Accredited);
 
     internal sealed record Named(string Id, string Name);
 
-    /// <param name="HoldingHours">Its own; <paramref name="UsualHours"/> are those of the law, which hold without them.</param>
+    /// <param name="HoldingHours">The item's own holding time. Without it, <paramref name="UsualHours"/> from the law table apply.</param>
     internal sealed record Item(
         string Id,
         SampleMatrix Matrix,
@@ -25,7 +25,7 @@ internal static class ReadLaboratories
         bool Holds
     );
 
-    /// <param name="Digest">Of the law file with the standard.</param>
+    /// <param name="Digest">The hash of the law file that contains the station standard.</param>
     internal sealed record View(
         string Id,
         long Version,

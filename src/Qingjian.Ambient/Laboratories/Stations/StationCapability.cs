@@ -2,12 +2,12 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Ambient.Laboratories.Stations;
 
-/// <summary>One thing that is asked of a station.</summary>
+/// <summary>One requirement on a station.</summary>
 /// <param name="Has">Null where it is not known.</param>
 /// <param name="Lacks">What is missing, by name.</param>
 internal sealed record CapabilityCheck(string Name, string Unit, decimal? Has, decimal Needs, IReadOnlyList<string> Lacks);
 
-/// <summary>能力核查: holds a station against the standard of its level, as it stands today.</summary>
+/// <summary>能力核查: compares a station's current capability with the standard for its level.</summary>
 internal sealed class StationCapability(AmbientDb db, LaboratoryLaw law, IInstrumentRegister register, IPersonnel personnel)
 {
     internal sealed record Found(
@@ -27,7 +27,7 @@ internal sealed class StationCapability(AmbientDb db, LaboratoryLaw law, IInstru
         var people = (present ??= await personnel.Present(ct)).Where(person => person.OrganisationId == station.Id).ToList();
         var kinds = standard.Equipment.ToDictionary(kind => kind.Code, kind => kind.Name);
 
-        // Cars and computers of the organisation are none of the laboratory's.
+        // The organisation's cars and computers are not laboratory instruments.
         var instruments = (await register.Of(station.Id, today, ct))
             .Where(each => kinds.ContainsKey(each.KindCode) || each.Certificate is not null || each.Unfit is not null)
             .ToList();

@@ -4,7 +4,8 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Collection.Ledger;
 
-/// <summary>Posts the cases that changed without an act on their money: those of older builds, and those whose last day moved with a calendar.</summary>
+/// <summary>Posts to the ledger the cases that changed without an action on their money: cases from older builds, and those whose payment deadline moved with a
+/// calendar change.</summary>
 [Job("补记罚款台账")]
 internal sealed class CatchUpLedger(MattersDb db, Debts debts, FineLedger ledger, Workflow<Case> workflow, LiveSignals live) : QueuedJob("ledger")
 {

@@ -6,7 +6,7 @@ internal static partial class DecisionNumbers
     [GeneratedRegex(@"[\[\(〔【﹝<《{]?(?<!\d)(?<year>20\d{2})(?:[\]\)〕】﹞>》}\-年]第?|第|(?=\d+号))0*(?<count>\d+)号?")]
     private static partial Regex Serial { get; }
 
-    /// <summary>Year and count of each number in a text, e.g. 2026-12.</summary>
+    /// <summary>The year and sequence number of each decision number in a text, e.g. 2026-12.</summary>
     public static IEnumerable<string> SerialsIn(string text) => Serial.Matches(UserInput.NameKey(text)).Select(Said).Distinct();
 
     /// <summary>Whether a text names some penalty by a number, known or not.</summary>

@@ -2,10 +2,10 @@ using Qingjian.Cases.Ordinary.Accounts;
 
 namespace Qingjian.Cases.Collection.Ledger;
 
-/// <summary>罚没台账: keeps the rows that say how each book stood on any day.</summary>
+/// <summary>罚没台账: maintains the rows that record the balance of each fine book on any day.</summary>
 internal sealed class FineLedger(MattersDb db) : IFineLedger
 {
-    // A few fen that stay open reach the cap after thousands of years; no row looks further than this.
+    // A few unpaid fen would reach the cap only after thousands of years, so no row looks further ahead than this.
     private const int FarthestDays = 100 * 366;
 
     public async Task Post(Debtor debtor, FineBook book, CancellationToken ct)
@@ -16,7 +16,7 @@ internal sealed class FineLedger(MattersDb db) : IFineLedger
         Replace([.. db.Set<FineReceipt>().Local.Where(row => row.AccountId == debtor.Id)], Receipts(debtor, book), row => row.Id);
     }
 
-    /// <summary>The same for many, none of which has a pending change.</summary>
+    /// <summary>Posts many books at once. None of them may have a pending change.</summary>
     public async Task Post(IReadOnlyList<(Debtor Debtor, FineBook Book)> books, CancellationToken ct)
     {
         var ids = books.Select(each => each.Debtor.Id).ToList();
@@ -26,7 +26,7 @@ internal sealed class FineLedger(MattersDb db) : IFineLedger
         Replace(receipts, books.SelectMany(each => Receipts(each.Debtor, each.Book)), row => row.Id);
     }
 
-    /// <summary>The rows of a book, in the order of their days. One without money has a row of no days, which says that it was looked at.</summary>
+    /// <summary>Builds the rows of a book in date order. A book without money gets one row that covers no days, to record that it was posted.</summary>
     public static IEnumerable<FineStretch> Stretches(Debtor debtor, FineBook book)
     {
         if (book.Accounts.Count == 0)
@@ -39,7 +39,7 @@ internal sealed class FineLedger(MattersDb db) : IFineLedger
         for (DateOnly? from = book.Accounts[0].From; from is { } day; )
         {
             var (perDay, even) = Growth(book, day);
-            // A last day of payment that passes after all was paid changes nothing, and most cases are so.
+            // A payment deadline that passes after everything was paid changes nothing and needs no new row. This applies to most cases.
             if (starts is not [.., (var last, 0)] || perDay > 0 || Shown(book, last) != Shown(book, day))
                 starts.Add((day, perDay));
             from = events.Where(each => each > day).Select(each => (DateOnly?)each).Append(even < FarthestDays ? day.AddDays((int)even + 1) : null).Min();
@@ -54,7 +54,7 @@ internal sealed class FineLedger(MattersDb db) : IFineLedger
         return (balance, account?.Number ?? "", balance.Outstanding > Money.Zero ? account!.NextDue(day) : null);
     }
 
-    // What the next day adds to the late fee, and for how many days that goes on before an instalment reaches its cap.
+    // How much the next day adds to the late fee, and for how many days that continues before an instalment reaches its cap.
     private static (decimal PerDay, decimal Days) Growth(FineBook book, DateOnly day)
     {
         var growing = book
@@ -117,7 +117,7 @@ internal sealed class FineLedger(MattersDb db) : IFineLedger
                     }
             );
 
-    // Rows keep their ids, so two who post one book at once cannot both add them.
+    // Rows have stable ids, so two concurrent postings of one book cannot both add them.
     private void Replace<T>(List<T> stored, IEnumerable<T> wanted, Func<T, string> id)
         where T : class
     {

@@ -1,12 +1,10 @@
 namespace Qingjian.Cases.Collection.Ledger;
 
-/// <summary>
-/// How the money of one case stood on a run of days in which nothing happened but that the late fee grew evenly. For any day each case has at most one such
-/// row, so the ledger of that day is a plain sum. Amounts are fen.
-/// </summary>
+/// <summary>The balance of one case over a run of days in which nothing changed except that the late fee grew evenly. Each case has at most one such row for
+/// any day, so the ledger of that day is a plain sum. Amounts are in fen.</summary>
 internal sealed class FineStretch : IDivisionScoped, IOfEnterprise
 {
-    /// <summary>Stands for the end of a run that has none.</summary>
+    /// <summary>The end value for a run that has no end.</summary>
     public const int Never = int.MaxValue;
 
     public required string Id { get; init; }
@@ -18,7 +16,7 @@ internal sealed class FineStretch : IDivisionScoped, IOfEnterprise
     public required string Division { get; init; }
     public string? EnterpriseId { get; init; }
 
-    /// <summary>Number of the decision of those days, and its year and count, by which a bank's list finds it.</summary>
+    /// <summary>The number of the decision in force on those days. Serial holds its year and sequence number, by which a bank's list is matched.</summary>
     public required string Number { get; init; }
     public required string Serial { get; init; }
     public required string Party { get; init; }
@@ -27,10 +25,10 @@ internal sealed class FineStretch : IDivisionScoped, IOfEnterprise
     /// <summary>Day on which the first decision was received.</summary>
     public DateOnly ImposedOn { get; init; }
 
-    /// <summary>Last day of the first payment that is open; null when none is, or it is not known.</summary>
+    /// <summary>The deadline of the first unpaid payment; null if there is none or it is not known.</summary>
     public DateOnly? DueOn { get; init; }
 
-    /// <summary>First day, and first day after it, as <see cref="DateOnly.DayNumber"/>.</summary>
+    /// <summary>The first day of the run and, in UntilDay, the first day after it, as <see cref="DateOnly.DayNumber"/>.</summary>
     public int FromDay { get; init; }
     public int UntilDay { get; init; }
 
@@ -55,7 +53,7 @@ internal sealed class FineStretch : IDivisionScoped, IOfEnterprise
     /// <summary>What is open while the time to pay it still runs.</summary>
     public long NotYetDue { get; init; }
 
-    /// <summary>Something is to be paid or given back: the few rows that most questions are about.</summary>
+    /// <summary>Whether anything is still to be paid or refunded. Most queries concern only these few rows.</summary>
     public bool Unsettled { get; init; }
 
     /// <summary>Version of the case that it was made from.</summary>
@@ -64,7 +62,7 @@ internal sealed class FineStretch : IDivisionScoped, IOfEnterprise
     public static int MonthOf(DateOnly day) => (day.Year * 12) + day.Month - 1;
 }
 
-/// <summary>A receipt that was booked, so that a list that names it again is handed back.</summary>
+/// <summary>A receipt that was booked, so that a payment list that contains it again is rejected.</summary>
 internal sealed class FineReceipt : IDivisionScoped
 {
     public required string Id { get; init; }
@@ -75,6 +73,6 @@ internal sealed class FineReceipt : IDivisionScoped
     /// <summary>Number of the decision under which it was paid.</summary>
     public required string Number { get; init; }
 
-    /// <summary>Width, blanks and capitals make no other receipt; nor do the noughts in front, which a list loses when an office program saves it.</summary>
+    /// <summary>Ignores character width, blanks and case. It also ignores leading zeros, which a list loses when a spreadsheet program saves it.</summary>
     public static string KeyOf(string receiptNo) => UserInput.NameKey(receiptNo).TrimStart('0');
 }

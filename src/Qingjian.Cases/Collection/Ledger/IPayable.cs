@@ -5,16 +5,16 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Collection.Ledger;
 
-/// <summary>A kind of thing in the ledger that takes payments.</summary>
+/// <summary>A kind of entity in the ledger that takes payments.</summary>
 internal interface IPayable
 {
-    /// <summary>Whether it answers for penalties on the spot; else for cases.</summary>
+    /// <summary>True if it handles on-the-spot penalties, false if it handles cases.</summary>
     bool OnTheSpot { get; }
 
-    /// <summary>The money of one of them.</summary>
+    /// <summary>Loads the fine book of one entity.</summary>
     Task<FineBook> Book(string id, CancellationToken ct);
 
-    /// <summary>Records a payment as the caller, in a commit of its own; says why not.</summary>
+    /// <summary>Records a payment as the caller in its own commit, or returns the refusal.</summary>
     Task<Refusal?> Pay(string id, Payment payment, CancellationToken ct);
 }
 

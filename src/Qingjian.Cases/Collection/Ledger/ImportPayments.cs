@@ -4,7 +4,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Cases.Collection.Ledger;
 
-/// <summary>缴款明细 as banks and finance offices send it: a row for each payment. A row is booked only where one decision, and no other, fits it.</summary>
+/// <summary>缴款明细 as banks and finance offices send it, with one row per payment. A row is booked only if exactly one decision matches it.</summary>
 internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable> kinds, Receipts receipts) : IImportKind
 {
     private const string Day = "缴款日期",
@@ -130,7 +130,7 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
         static CheckedRow Faulty(Cells cells) => cells.Close(new Dictionary<string, string>(), () => Task.FromResult<AuditRecord?>(null));
     }
 
-    // The late fee comes last, unless the amount is to the fen that of instalments with their late fee, and can be read in no other way.
+    // The late fee is paid last, unless the amount exactly equals some instalments with their late fee and has no other interpretation.
     private static Money FeeWithin(Money amount, Unpaid room, IReadOnlyList<Unpaid> dues) =>
         amount == room.Principal + room.Confiscated || dues.Any(due => amount == due.Principal)
             ? Money.Zero
@@ -151,7 +151,7 @@ internal sealed partial class ImportPayments(MattersDb db, IEnumerable<IPayable>
             : null;
     }
 
-    // Each payment is an act on its own case. A part that is tried again row by row finds its earlier rows booked.
+    // Each payment is an action on its own case. A part of the import that is retried row by row finds its earlier rows already booked.
     private async Task<AuditRecord?> Take(PaymentMatch.Found found, Payment payment, CancellationToken ct)
     {
         var key = FineReceipt.KeyOf(payment.ReceiptNo);

@@ -4,19 +4,19 @@ using Qingjian.Cases.Ordinary.ClosingStage;
 
 namespace Qingjian.Cases.Collection.Ledger;
 
-/// <summary>Finds the decision that each payment of one list is for, counting the payments above it.</summary>
+/// <summary>Finds the decision that each payment in a list is for, taking the earlier rows into account.</summary>
 internal sealed class PaymentMatch(MattersDb db, IEnumerable<IPayable> kinds, CancellationToken ct)
 {
     private readonly Dictionary<string, FineBook> books = [];
 
     /// <param name="Id">The case, or the penalty on the spot.</param>
-    /// <param name="Kind">Who takes its payments.</param>
+    /// <param name="Kind">The handler that records its payments.</param>
     /// <param name="Party">Name of the party.</param>
-    /// <param name="Account">Its account, with the payments above in the list.</param>
-    /// <param name="ByNumber">The payment names it; else party and amount fit.</param>
+    /// <param name="Account">Its account, including the payments in earlier rows of the list.</param>
+    /// <param name="ByNumber">True if the payment names the decision, false if it was matched by party and amount.</param>
     internal sealed record Found(string Id, IPayable Kind, string Party, FineAccount Account, bool ByNumber);
 
-    /// <summary>The one decision that fits, or why there is none; the code <c>payer</c> blames the name.</summary>
+    /// <summary>Finds the single decision that matches, or why there is none. The code <c>payer</c> means that the payer's name is at fault.</summary>
     public async Task<Outcome<Found>> Find(string number, string remark, string payer, DateOnly on, Money amount)
     {
         var text = number.Length > 0 ? DocumentNumber.Read(number) : remark;
@@ -45,7 +45,7 @@ internal sealed class PaymentMatch(MattersDb db, IEnumerable<IPayable> kinds, Ca
         if (payer.Length > 0 && UserInput.NameKey(payer) != UserInput.NameKey(named.Party))
             return Refusal.Of("payer", $"{named.Number}的当事人是{named.Party}，不是“{payer}”。请核对文号；确系代缴的，把缴款人留空。");
         var book = await Book(named);
-        // The number of a changed decision leads on to what it became.
+        // The number of a changed decision still matches the decision that replaced it.
         if (book.Accounts.SkipWhile(account => account.Number != named.Number).Any(account => account is { EndedOn: not null, Remains.Yuan: 0 }))
             return Refusal.Of("number", $"{named.Number}的罚款已经撤销，不能登记缴款。请核对；确已缴纳的应当退还。");
         return new Found(named.Id, KindOf(named), named.Party, book.Accounts[^1], true);

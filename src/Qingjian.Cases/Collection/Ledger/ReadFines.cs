@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Accounts;
 
 namespace Qingjian.Cases.Collection.Ledger;
 
-/// <summary>罚没台账 at the end of any day: its lines, their sums, and how these grew. The store does the adding.</summary>
+/// <summary>罚没台账 at the end of any day: its lines, their sums, and the sums of earlier months. The database calculates the sums.</summary>
 internal static class ReadFines
 {
     private const int Months = 12;
@@ -29,21 +29,21 @@ internal static class ReadFines
         /// <summary>The part of what is outstanding whose last day of payment has not passed.</summary>
         public required long NotYetDue { get; init; }
 
-        /// <summary>The rest of it: the arrears.</summary>
+        /// <summary>The rest of the outstanding amount: the arrears.</summary>
         public long Overdue => Outstanding - NotYetDue;
         public required long ToRefund { get; init; }
         public required bool Unsettled { get; init; }
     }
 
-    /// <summary>Fen at the end of a day.</summary>
+    /// <summary>The sums in fen at the end of a day.</summary>
     internal sealed record Sums(DateOnly On, int Count, long Imposed, long LateFee, long Paid, long WrittenOff, long Cancelled, long ToRefund, long NotYetDue)
     {
         public long Outstanding => Imposed + LateFee - Paid - WrittenOff - Cancelled;
         public long Overdue => Outstanding - NotYetDue;
     }
 
-    /// <param name="Total">On the day asked.</param>
-    /// <param name="Months">At the ends of the months before it, and on it; earliest first.</param>
+    /// <param name="Total">The sums on the requested day.</param>
+    /// <param name="Months">The sums at the end of each earlier month and on the requested day, earliest first.</param>
     internal sealed record Totals(Sums Total, IReadOnlyList<Sums> Months);
 
     internal sealed record Filter(DateOnly? On = null);
@@ -90,7 +90,7 @@ internal static class ReadFines
         fines.MapGet("/totals", Total).Requires(Permission.ReadCases).WithSummary("罚款执行的合计");
     }
 
-    /// <summary>The day that was asked, today without one.</summary>
+    /// <summary>The requested day, or today by default.</summary>
     public static Outcome<DateOnly> DayOf(DateOnly? on, MattersDb db)
     {
         var today = db.Today;
@@ -99,7 +99,7 @@ internal static class ReadFines
         return on ?? today;
     }
 
-    /// <summary>The rows that hold on a day, with the late fee of that day.</summary>
+    /// <summary>The rows that apply on a day, with the late fee of that day.</summary>
     public static IQueryable<Line> On(IQueryable<FineStretch> rows, DateOnly on)
     {
         var day = on.DayNumber;
@@ -143,7 +143,7 @@ internal static class ReadFines
         var rows = Found(db, query);
         var total = await Sum(On(rows, day), day, ct);
         var (first, last) = (FineStretch.MonthOf(day) - Months + 1, FineStretch.MonthOf(day));
-        // Rows whose late fee stands still are the same at the end of each of their months, and are added once for all of these.
+        // A row whose late fee does not grow has the same amounts at the end of each of its months, so it is summed once for all of them.
         var still = await rows.Where(row => !row.Growing && row.FromMonth < row.UntilMonth && row.FromMonth < last && row.UntilMonth > first)
             .GroupBy(row => new { From = row.FromMonth < first ? first : row.FromMonth, Until = row.UntilMonth > last ? last : row.UntilMonth })
             .Select(same => new

@@ -34,7 +34,8 @@ internal sealed class Receipts(MattersDb db) : IReceipts
         return null;
     }
 
-    /// <summary>The decision that a receipt has paid, named only to somebody who may see it; null where it has paid none but the one excepted.</summary>
+    /// <summary>Finds the decision on which a receipt was booked, naming it only to a caller who may see it. Null if it was booked on none, or only on the
+    /// excepted one.</summary>
     public async Task<string?> BookedOn(string key, string? exceptId, CancellationToken ct)
     {
         var booked = db.Set<FineReceipt>().AsNoTracking().Where(each => each.ReceiptKey == key && each.AccountId != exceptId).OrderBy(each => each.Id);

@@ -11,8 +11,8 @@ internal sealed class ClaimGround(CaseServices services, Rulebook book, IWeighin
     private const int LongestNote = 500;
 
     /// <param name="ItemId">The item.</param>
-    /// <param name="Kind">One of what may follow from it.</param>
-    /// <param name="Proofs">For each condition that the file does not answer by itself.</param>
+    /// <param name="Kind">One of the consequences that the item allows.</param>
+    /// <param name="Proofs">A proof for each condition that the case file does not already answer.</param>
     /// <param name="Version">Version of the case shown.</param>
     internal sealed record Request(string ItemId, LeniencyKind Kind, IReadOnlyList<Shown> Proofs, long Version) : IRequest
     {

@@ -5,15 +5,15 @@ using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Cases.Discretion.Lists;
 
-/// <summary>The lists of leniency with the decisions that rest on each item.</summary>
+/// <summary>The lists of leniency, with the number of decisions based on each item.</summary>
 internal static class CountGrounds
 {
-    /// <param name="Id">Of the item.</param>
+    /// <param name="Id">The item's id.</param>
     /// <param name="Name">Its name.</param>
-    /// <param name="Kind">What follows; an item with two consequences has two lines.</param>
-    /// <param name="Article">Where it stands.</param>
+    /// <param name="Kind">The consequence. An item with two consequences has two lines.</param>
+    /// <param name="Article">The article that contains the item.</param>
     /// <param name="Conditions">Empty for an item that no list holds any more.</param>
-    /// <param name="Decisions">That rest on it.</param>
+    /// <param name="Decisions">The decisions based on the item.</param>
     /// <param name="Enterprises">Registered enterprises among their parties, each once.</param>
     internal sealed record Line(string Id, string Name, LeniencyKind Kind, string Article, IReadOnlyList<string> Conditions, Figure Decisions, int Enterprises);
 

@@ -6,20 +6,20 @@ using Qingjian.Judgement.Discretion;
 namespace Qingjian.Cases.Discretion.Lists;
 
 /// <summary>How an item of a list fits a case.</summary>
-/// <param name="Id">Of the item.</param>
+/// <param name="Id">The item's id.</param>
 /// <param name="Name">Its name.</param>
-/// <param name="Kinds">What may follow.</param>
-/// <param name="Article">Where it stands.</param>
-/// <param name="Conditions">Each with what the file says to it.</param>
+/// <param name="Kinds">The consequences that the item allows.</param>
+/// <param name="Article">The article that contains the item.</param>
+/// <param name="Conditions">Each condition, with what the case file says about it.</param>
 internal sealed record ItemFit(string Id, string Name, IReadOnlyList<LeniencyKind> Kinds, string Article, IReadOnlyList<ConditionFit> Conditions)
 {
-    /// <summary>By how much its 从轻 lowers the computed fine; null where the table's bound holds.</summary>
+    /// <summary>By how much the item's 从轻 lowers the computed fine; null if the table's limit applies.</summary>
     public FineCut? Cut { get; init; }
 
-    /// <summary>The file speaks against a condition.</summary>
+    /// <summary>Whether the case file contradicts a condition.</summary>
     public bool Barred => Conditions.Any(each => each.Met == false);
 
-    /// <summary>The file answers all conditions that it can answer, at least one, and each for the party.</summary>
+    /// <summary>Whether the case file answers every condition that it can answer, at least one, and all in the party's favour.</summary>
     public bool Proposed => Conditions.Any(each => each.Met == true) && Conditions.All(each => each.Met == true || (each.Met is null && !each.Awaited));
 
     /// <summary>The items for the cause and area of a violation, the best fitting first. Leniency goes by the lists of the day it is granted (从旧兼从轻).</summary>
@@ -52,7 +52,7 @@ internal sealed record ItemFit(string Id, string Name, IReadOnlyList<LeniencyKin
                 .ThenByDescending(fit => fit.Conditions.Count(each => each.Met == true)),
         ];
 
-    // An item that names articles holds under those alone: for the chosen basis, and before a choice for the law of the day of the act.
+    // An item that names articles applies only under those articles: the chosen basis or, before one is chosen, the law on the day of the act.
     private static async Task<IEnumerable<LeniencyList>> Own(MattersDb db, Rulebook book, Case caseFile, Violation one, CancellationToken ct)
     {
         var bases = one.Law is { } basis ? [basis.Chosen] : new CaseLaw(book).OfActDay(one);
@@ -64,12 +64,12 @@ internal sealed record ItemFit(string Id, string Name, IReadOnlyList<LeniencyKin
     }
 }
 
-/// <param name="Id">Of the condition.</param>
+/// <param name="Id">The condition's id.</param>
 /// <param name="Text">Its words.</param>
 /// <param name="Proof">What usually proves it.</param>
-/// <param name="Met">What the file says; null where it says nothing.</param>
-/// <param name="By">What says so.</param>
-/// <param name="Awaited">The file could say it, and does not yet.</param>
+/// <param name="Met">Whether the case file shows the condition to be met; null if the file does not say.</param>
+/// <param name="By">The known fact that answers the condition.</param>
+/// <param name="Awaited">Whether the case file could answer the condition but does not yet.</param>
 internal sealed record ConditionFit(string Id, string Text, string Proof, bool? Met, Known? By, bool Awaited)
 {
     public static ConditionFit Of(LeniencyCondition condition, IReadOnlyList<Known> known) =>

@@ -4,7 +4,7 @@ using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Discretion.Lists;
 
-/// <summary>The decisions that rest on an item of a list of leniency, one by one.</summary>
+/// <summary>Lists the decisions that are based on an item of a list of leniency.</summary>
 internal static class ListGrounds
 {
     internal sealed record Row(
@@ -20,7 +20,7 @@ internal static class ListGrounds
     );
 
     /// <param name="Item">Id of an item.</param>
-    /// <param name="Kind">What followed.</param>
+    /// <param name="Kind">The consequence that was applied.</param>
     internal sealed record Filter(string? Item = null, Word<LeniencyKind>? Kind = null);
 
     private static readonly ListDefinition<CaseGround, Row> Definition = new("适用清单的决定", Permission.ReadCases, ("case.ground.export", "list", "case-grounds"), Found)
@@ -40,7 +40,7 @@ internal static class ListGrounds
 
     public static void Map(RouteGroupBuilder grounds) => Definition.Map<Filter>(grounds);
 
-    /// <summary>The grounds of decisions that stand, in the area and days asked for.</summary>
+    /// <summary>The grounds of decisions in force, in the requested area and date range.</summary>
     public static IQueryable<CaseGround> Decided(MattersDb db, ListQuery query) =>
         db.Set<CaseGround>()
             .AsNoTracking()

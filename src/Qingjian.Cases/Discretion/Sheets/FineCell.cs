@@ -3,9 +3,9 @@ using Qingjian.Judgement.Discretion;
 namespace Qingjian.Cases.Discretion.Sheets;
 
 /// <summary>One fine of a cell such as 责令改正，处十万元以上三十万元以下罚款，对个人处五千元罚款.</summary>
-/// <param name="OfPersons">It falls on persons, beside the fine on the firm.</param>
-/// <param name="Read">Its amounts and what they count; null where they cannot be read.</param>
-/// <param name="Fault">Why they cannot.</param>
+/// <param name="OfPersons">Whether the fine is imposed on persons, in addition to the fine on the firm.</param>
+/// <param name="Read">The fine's amounts and their unit; null if they cannot be read.</param>
+/// <param name="Fault">Why the amounts cannot be read.</param>
 internal sealed partial record FineCell(bool OfPersons, (FineBand Band, string Figures)? Read, string? Fault)
 {
     private static readonly string[] Persons = ["个人", "人员", "负责人", "法定代表人", "责任人"];
@@ -22,7 +22,7 @@ internal sealed partial record FineCell(bool OfPersons, (FineBand Band, string F
     [GeneratedRegex("^[^()]*[(](?<unit>万元|元|倍|%)[)]$")]
     private static partial Regex HeadingUnit { get; }
 
-    /// <summary>Whether words are about the persons who answer for a firm.</summary>
+    /// <summary>Whether the text is about the persons responsible for a firm.</summary>
     public static bool NamesPersons(string words) => Persons.Any(words.Contains) && !words.Contains("对单位", StringComparison.Ordinal);
 
     /// <summary>Whether a cell holds an amount of money or a fine in times or per cent.</summary>
@@ -30,12 +30,12 @@ internal sealed partial record FineCell(bool OfPersons, (FineBand Band, string F
         Whole(cell, heading) is var text && Amount.IsMatch(text) && (text + heading).AsSpan().IndexOfAny("元万罚") >= 0;
 
     /// <summary>The fines of a cell; none where it only warns or orders.</summary>
-    /// <param name="cell">As the sheet has it.</param>
-    /// <param name="heading">Of its column, which may name the unit of bare figures.</param>
+    /// <param name="cell">The cell's text as in the sheet.</param>
+    /// <param name="heading">The column's heading, which may give the unit of bare figures.</param>
     public static List<FineCell> Of(string cell, string heading)
     {
         var (text, fines, persons) = (Whole(cell, heading), new List<FineCell>(), NamesPersons(heading));
-        // The middle of such a range would be an amount that the table does not mean.
+        // A range with increments is rejected, because its midpoint would be an amount that the table does not intend.
         if (Increment.IsMatch(text))
             return [new(persons, null, "罚款区间之内另有逐项累加的规则，不能按区间的平均值计算。请把这一行按累加的结果拆成几行，或者按模板写成公式。")];
         foreach (var clause in Between.Split(text))

@@ -1,11 +1,9 @@
 namespace Qingjian.Cases.Discretion.Sheets;
 
-/// <summary>
-/// Turns the formula that a province gives for all its sheets of grades into that of one sheet. It is written in words, such as
-/// 下限+(上限-下限)×((第一项÷5)^2+平均((其他÷5)^2))×50%. A word that is not known here leaves it unread.
-/// </summary>
-/// <param name="Formula">With the ids of the sheet's factors.</param>
-/// <param name="Averaged">The places of the factors that stand in a mean or a sum, from nought.</param>
+/// <summary>Turns the formula that a province gives for all its sheets of grades into the formula of one sheet. It is written in words, such as
+/// 下限+(上限-下限)×((第一项÷5)^2+平均((其他÷5)^2))×50%. A formula with an unknown word is rejected.</summary>
+/// <param name="Formula">The formula, written with the ids of the sheet's factors.</param>
+/// <param name="Averaged">The zero-based indexes of the factors that appear in a mean or a sum.</param>
 internal sealed partial record GradeFormula(string Formula, IReadOnlyList<int> Averaged)
 {
     /// <summary>Most characters of a formula in words.</summary>
@@ -38,7 +36,7 @@ internal sealed partial record GradeFormula(string Formula, IReadOnlyList<int> A
     [GeneratedRegex(@"LOW|HIGH|首要|第一项|其他|各项|平均|合计|[-+*/^().0-9]")]
     private static partial Regex Known { get; }
 
-    /// <summary>The one formula of a remark, with the meanings of its letters in their place; null where it has none or several.</summary>
+    /// <summary>Finds the single formula in a remark, with its letters replaced by their meanings; null if the remark has none or several.</summary>
     public static string? In(string remark)
     {
         var text = SheetFigures.Plain(Powers(remark));
@@ -60,7 +58,7 @@ internal sealed partial record GradeFormula(string Formula, IReadOnlyList<int> A
 
     /// <param name="written">The formula in words.</param>
     /// <param name="count">How many factors the sheet has.</param>
-    /// <param name="leading">The place of the one that the sheet calls 首要; -1 for none.</param>
+    /// <param name="leading">The index of the factor that the sheet calls 首要; -1 for none.</param>
     public static Outcome<GradeFormula> For(string written, int count, int leading)
     {
         if (Fault(written) is { } fault)
@@ -95,7 +93,7 @@ internal sealed partial record GradeFormula(string Formula, IReadOnlyList<int> A
         }
     }
 
-    // The ways in which provinces say the same thing become one.
+    // Normalises the different notations that provinces use for the same formula.
     private static string Shortened(string written)
     {
         var text = Tables.TableWords.Operators(SheetFigures.Plain(Powers(written))).Replace('[', '(').Replace(']', ')').Replace('{', '(').Replace('}', ')');

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Qingjian.Cases.Discretion.Sheets;
 
-/// <summary>Reads a sheet whose factors have grades such as 1 to 5, in a column of their own or as headings. A formula makes them a fine.</summary>
+/// <summary>Reads a sheet whose factors have grades such as 1 to 5, in their own column or as headings. A formula turns the grades into a fine.</summary>
 internal static class GradeReader
 {
     private const int MaxFactors = 20,
@@ -14,8 +14,8 @@ internal static class GradeReader
     public static bool Takes(ProvinceSheet sheet) => sheet.Head!.Column("要素", "因素") >= 0 && (sheet.Head.Column("等级") >= 0 || Across(sheet.Head));
 
     /// <param name="sheet">One that <see cref="Takes"/> accepts.</param>
-    /// <param name="whole">Its name and articles.</param>
-    /// <param name="formula">What the person who imports gave for the sheets whose remark has none that can be read.</param>
+    /// <param name="whole">The result so far, with the sheet's name and articles.</param>
+    /// <param name="formula">The formula that the importing user gave for sheets whose remark has no readable one.</param>
     public static ReadSheet Read(ProvinceSheet sheet, ReadSheet whole, string? formula)
     {
         var (factors, faults) = (new List<(string Name, bool Leads, List<(string Text, int Grade)> Grades)>(), new List<string>());

@@ -3,10 +3,9 @@ using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Discretion.Sheets;
 
-/// <summary>
-/// Reads the grid of a province's sheet: weights that are added to a starting weight, or a range of fines for each combination of circumstances. A grid
-/// with several columns of starts or fines (before and after an order was defied, the firm and its people) gives a table for each.
-/// </summary>
+/// <summary>Reads the grid of a province's sheet: weights that are added to a starting weight, or a range of fines for each combination of circumstances. A
+/// grid with several columns of starting weights or fines (before and after an order was defied, or for the firm and its people) gives one table per
+/// column.</summary>
 internal sealed partial class GridReader
 {
     public const int MaxRows = 200,
@@ -29,11 +28,11 @@ internal sealed partial class GridReader
     [GeneratedRegex("^(?:Sheet|Table|工作表) ?[0-9]*$", RegexOptions.IgnoreCase)]
     private static partial Regex Unnamed { get; }
 
-    /// <param name="sheet">As it is printed.</param>
-    /// <param name="formula">For a sheet of grades whose remark has none.</param>
+    /// <param name="sheet">The sheet as printed.</param>
+    /// <param name="formula">The formula for a sheet of grades whose remark has none.</param>
     public static List<ReadSheet> Read(ProvinceSheet sheet, string? formula)
     {
-        // Without a row 处罚依据 the article stands in the title or in the remark.
+        // Without a 处罚依据 row, the article is in the title or in the remark.
         var penalty = SheetFigures.Cited(sheet.Penalty.Length > 0 ? sheet.Penalty : $"。{string.Join('。', sheet.Titles)}。{sheet.Remark}");
         var clause = sheet.Titles.Count > 0 && Unnamed.IsMatch(sheet.Name) ? "" : sheet.Name;
         var whole = new ReadSheet(clause, "") { Duty = SheetFigures.Cited(sheet.Duty), Penalty = penalty };
@@ -87,9 +86,9 @@ internal sealed partial class GridReader
     {
         var (factor, inPercent) = (head.Column("要素", "因素"), head.Cell(first).IndexOfAny(['%', '％']) >= 0);
         var at = sheet.Grid.FindLastIndex(line => line.Cells.Any(IsStart));
-        // The words 裁量起点 may stand beside the headings of several starts, with the figures in a row below.
+        // The words 裁量起点 may appear beside the headings of several starting weights, with the figures in a row below.
         at = at < 0 ? at : sheet.Grid.FindIndex(at, line => line.Cells.Skip(first).Any(cell => SheetFigures.Weight(cell, inPercent) is not null));
-        // A remark that adds up the weights and knows no start begins at nought.
+        // If the remark sums the weights and mentions no starting weight, the sum starts at zero.
         var formulas = SheetFigures.Formulas(sheet.Remark);
         var fromNought = formulas.Count == 1 && !sheet.Grid.Exists(line => line.Cells.Any(IsStart)) && !sheet.Remark.Contains("起点", StringComparison.Ordinal);
         if (factor < 0 || factor + 1 >= first || (at < 0 && !fromNought))
@@ -110,7 +109,7 @@ internal sealed partial class GridReader
             foreach (var line in sheet.Grid.Skip(at + 1))
             {
                 var (name, grade) = (line.Cell(factor), SheetLine.Joined(line.Cells.Take(first).Skip(factor + 1)));
-                // Weights that hold for every start stand once, in a cell over all their columns.
+                // Weights that apply to every starting weight appear once, in a cell merged across all their columns.
                 var cell = line.Cells.Take(column + 1).Skip(first).LastOrDefault(each => each.Length > 0) ?? "";
                 if (cell == "/" || (name + grade + cell).Length == 0)
                     continue;
@@ -157,12 +156,12 @@ internal sealed partial class GridReader
         var at = sheet.Grid.FindIndex(line => line.Cells.Skip(first).Any(HasFigure));
         if (at < 0)
             return Fault(head, "罚款一列没有数额，请写成“2万元以上4万元以下”的样子。");
-        // Rows above the first amount go on with the headings, unless they have a penalty that is no fine.
+        // Rows above the first amount continue the headings, unless they contain a penalty other than a fine.
         var top = sheet.Grid.FindIndex(0, at + 1, line => Unfined.Any(line.Cell(first).Contains)) is >= 0 and var unfined ? unfined : at;
         var (rows, above) = (new List<(SheetLine Line, string Text)>(), new string[first - act - 1]);
         foreach (var line in sheet.Grid.Skip(top))
         {
-            // An empty cell before the first filled one belongs to the cell above it; one behind belongs to the cell beside it.
+            // An empty cell before the first filled one belongs to the cell above it; an empty cell after it belongs to the cell beside it.
             var cells = Enumerable.Range(act + 1, above.Length).Select(line.Cell).ToArray();
             var filled = Array.FindIndex(cells, cell => cell.Length > 0);
             if (filled < 0 && line.Cells.Skip(first).Any(cell => cell.Length > 0))

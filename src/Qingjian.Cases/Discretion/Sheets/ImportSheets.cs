@@ -5,7 +5,8 @@ using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Discretion.Sheets;
 
-/// <summary>A province's table or list, laid out as it is printed, becomes a draft for each sheet or item. One that cannot be read stops no other.</summary>
+/// <summary>Imports a province's table or list in its printed layout, creating a draft for each sheet or item. A sheet that cannot be read does not stop the
+/// others.</summary>
 internal static class ImportSheets
 {
     private const int MaxSheets = 1_000,
@@ -14,16 +15,16 @@ internal static class ImportSheets
     /// <param name="Title">Name of the province's table or list, as papers cite it.</param>
     /// <param name="Issuer">Who issued it.</param>
     /// <param name="Document">Its 文号.</param>
-    /// <param name="FirstDay">From which it holds.</param>
-    /// <param name="LastDay">Up to which it holds; null while no end is known.</param>
+    /// <param name="FirstDay">The first day on which it applies.</param>
+    /// <param name="LastDay">The last day on which it applies; null while no end is known.</param>
     /// <param name="FileId">The workbook, as <c>POST /api/files</c> stored it.</param>
     /// <param name="Pasted">In place of a workbook: cells with tabs between them, or a table in HTML.</param>
-    /// <param name="Preview">Nothing is kept.</param>
+    /// <param name="Preview">If true, nothing is stored.</param>
     /// <param name="HeavierMost">Per cent of the statutory maximum that 从重 may add without a collective discussion.</param>
-    /// <param name="LighterMost">The same that 从轻 may take off.</param>
+    /// <param name="LighterMost">Per cent of the statutory maximum that 从轻 may take off without a collective discussion.</param>
     /// <param name="MitigatedMost">Per cent of the statutory minimum that 减轻 may take off it.</param>
     /// <param name="Rounding">How the province rounds a fine; a sheet whose remark says otherwise keeps its own rule.</param>
-    /// <param name="Formula">What makes a fine of the grades of a sheet, in words: 下限+(上限-下限)×(平均(各项)-1)÷4.</param>
+    /// <param name="Formula">The formula in words that turns a sheet's grades into a fine: 下限+(上限-下限)×(平均(各项)-1)÷4.</param>
     internal sealed record Request(
         [FormField("名称", MaxLength = 80)] string Title,
         [FormField("发布机关", MaxLength = 80)] string Issuer,
@@ -40,7 +41,7 @@ internal static class ImportSheets
         string? Formula = null
     );
 
-    /// <summary>What became of a sheet.</summary>
+    /// <summary>The import result of a sheet.</summary>
     internal enum SheetFate
     {
         [Label("已对应案由", Tone.Good)]
@@ -58,10 +59,10 @@ internal static class ImportSheets
 
     /// <param name="Clause">§2.3, 第5项.</param>
     /// <param name="Name">The act.</param>
-    /// <param name="Fate">What became of it.</param>
+    /// <param name="Fate">The import result.</param>
     /// <param name="Cited">The articles that it cites.</param>
-    /// <param name="Said">Why it cannot be read, each with its row; or what to look at.</param>
-    /// <param name="Id">Of its draft; null in a preview.</param>
+    /// <param name="Said">The reasons why the sheet cannot be read, each with its row, or else the points to check.</param>
+    /// <param name="Id">The id of the sheet's draft; null in a preview.</param>
     /// <param name="Sheet">As it was read.</param>
     internal sealed record Line(string Clause, string Name, SheetFate Fate, string Cited, IReadOnlyList<string> Said, string? Id, ShowTables.Sheet? Sheet);
 
@@ -174,7 +175,8 @@ internal static class ImportSheets
         );
     }
 
-    /// <summary>Why nothing could be read of pasted text that has lines only, as a PDF reader copies a table; null for any other.</summary>
+    /// <summary>Refuses unreadable pasted text that has lines but no cells, as when a table is copied from a PDF reader. Returns null for any other
+    /// text.</summary>
     public static Refusal? WithoutCells(string pasted, Outcome<List<ReadSheet>> read) =>
         pasted.Contains('\t', StringComparison.Ordinal)
         || pasted.Contains("<td", StringComparison.OrdinalIgnoreCase)

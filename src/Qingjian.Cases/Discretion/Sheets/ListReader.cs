@@ -47,7 +47,7 @@ internal static partial class ListReader
                     continue;
                 else if (below |= line.First.StartsWith("备注", StringComparison.Ordinal))
                     remark.AddRange(line.Cells.Where(cell => cell.TrimEnd('：', ':') is not ("" or "备注")));
-                // What a page or a merged cell has parted has no number of its own.
+                // A row continued after a page break or under a merged cell has no number of its own.
                 else if (rows.Count > 0 && line.Cell(columns.Number) is var number && (number == "" || number == rows[^1].Lines[0].Cell(columns.Number)))
                     rows[^1].Lines.Add(line);
                 else
@@ -112,7 +112,7 @@ internal static partial class ListReader
         bool Has(string word) => words.Contains(word, StringComparison.Ordinal);
     }
 
-    // Only the days are answered by the file: what a province counts as a first or a like violation is its own.
+    // Only the duration is answered from the case file, because each province has its own definition of a first or a similar violation.
     private static JsonObject Condition(string text, int at)
     {
         var condition = new JsonObject

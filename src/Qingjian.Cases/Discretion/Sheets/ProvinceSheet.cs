@@ -6,7 +6,7 @@ internal sealed partial record SheetLine(string Place, IReadOnlyList<string> Cel
     [GeneratedRegex(@"(?<![A-Za-z])\s+|\s+(?![A-Za-z])")]
     private static partial Regex Blanks { get; }
 
-    /// <summary>Its first cell that holds anything.</summary>
+    /// <summary>The row's first non-empty cell.</summary>
     public string First => Cells.First(cell => cell.Length > 0);
 
     public string Cell(int column) => column >= 0 && column < Cells.Count ? Cells[column] : "";
@@ -14,10 +14,10 @@ internal sealed partial record SheetLine(string Place, IReadOnlyList<string> Cel
     /// <summary>The first column whose cell has one of these words; -1 for none.</summary>
     public int Column(params string[] words) => Cells.ToList().FindIndex(cell => cell.Length < 40 && words.Any(cell.Contains));
 
-    /// <summary>The cells that hold anything as one text, each once.</summary>
+    /// <summary>Joins the distinct non-empty cells into one text.</summary>
     public static string Joined(IEnumerable<string?> cells) => string.Join('，', cells.Where(cell => cell is not (null or "" or "/")).Distinct());
 
-    /// <summary>The rows of a worksheet but for page numbers.</summary>
+    /// <summary>The rows of a worksheet, except page numbers.</summary>
     public static IEnumerable<SheetLine> Of(SheetTable sheet) =>
         sheet
             .Rows.Select(row => new SheetLine(
@@ -35,7 +35,7 @@ internal sealed partial class ProvinceSheet(string name, string place)
     private string? open;
     private bool ended;
 
-    // A worksheet that has nothing of a sheet, and is named as unread.
+    // Whether this is a worksheet that contains no recognisable sheet and is reported as unread.
     private bool strange;
 
     [GeneratedRegex(@"^§(?<number>[0-9]+(\.[0-9]+)*)(裁量标准|裁量基准)?$")]
@@ -53,7 +53,7 @@ internal sealed partial class ProvinceSheet(string name, string place)
     /// <summary>Where it begins.</summary>
     public string Place { get; } = place;
 
-    /// <summary>The lines above the headings of a sheet that begins with them, the last of which names it.</summary>
+    /// <summary>For a sheet that begins with its headings, the lines above them. The last line is the sheet's title.</summary>
     public IReadOnlyList<string> Titles { get; private init; } = [];
 
     public string Duty { get; private set; } = "";
@@ -66,7 +66,8 @@ internal sealed partial class ProvinceSheet(string name, string place)
 
     /// <summary>The sheets of a workbook. A sheet may have a worksheet to itself, share one with others, or run on over several, as pages do.</summary>
     /// <param name="worksheets">Those that are neither registers nor lists.</param>
-    /// <param name="besideOthers">The workbook has other tables, so a worksheet without a sheet is named even if none here has one.</param>
+    /// <param name="besideOthers">Whether the workbook has other tables, in which case a worksheet without a sheet is reported even if none of these worksheets
+    /// has one.</param>
     public static List<ProvinceSheet> Split(IEnumerable<SheetTable> worksheets, bool besideOthers)
     {
         var sheets = new List<ProvinceSheet>();
@@ -121,7 +122,7 @@ internal sealed partial class ProvinceSheet(string name, string place)
     /// <summary>Whether a text is the heading of a part of the province's document.</summary>
     public static bool IsHeading(string text) => Heading.IsMatch(text);
 
-    /// <summary>duty, penalty or remark, where a line begins with such a label in a cell of its own or before a colon.</summary>
+    /// <summary>Returns duty, penalty or remark if a line begins with such a label in its own cell or before a colon.</summary>
     public static string? LabelOf(SheetLine line) =>
         Label.Match(line.First).Groups["label"].Value switch
         {
@@ -134,7 +135,7 @@ internal sealed partial class ProvinceSheet(string name, string place)
     /// <summary>The text of a line without its label.</summary>
     public static string Words(SheetLine line) => string.Concat(line.Cells)[Label.Match(line.First).Length..];
 
-    // The lines of one cell that stand above the headings of a new sheet. Within a worksheet, a sentence still belongs to the remark above it.
+    // Finds the single-cell lines above the headings of a new sheet. Within a worksheet, a sentence still belongs to the remark above it.
     private static List<string> TitlesAt(List<SheetLine> lines, int at, ProvinceSheet? last)
     {
         var titles = lines
@@ -155,7 +156,7 @@ internal sealed partial class ProvinceSheet(string name, string place)
     private static bool IsHead(SheetLine line) =>
         line.Cells.Count(cell => cell.Length > 0) > 1 && (line.First == "违法行为" || line.Cells.Any(cell => cell is "裁量要素" or "裁量因素"));
 
-    // Headings are its own while it has none, where they go on in a second row, and where a further page repeats them.
+    // Headings belong to this sheet if it has none yet, if they continue in a second row, or if a later page repeats them.
     private bool Holds(SheetLine headings) =>
         Head is null ? !strange : !ended && Remark.Length == 0 && (Grid.TrueForAll(IsHead) || headings.Cells.SequenceEqual(Head.Cells));
 
@@ -173,7 +174,7 @@ internal sealed partial class ProvinceSheet(string name, string place)
             Grid.Add(line);
     }
 
-    // A cell that is merged over several rows comes with each of them.
+    // A cell that is merged over several rows is repeated in each of them, so repeated text is skipped.
     private void Write(string text)
     {
         if (open == "duty")

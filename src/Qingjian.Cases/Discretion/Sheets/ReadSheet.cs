@@ -4,7 +4,7 @@ using Qingjian.Judgement.Causes;
 namespace Qingjian.Cases.Discretion.Sheets;
 
 /// <summary>What was read of one sheet, of one of its columns, or of one row of a list.</summary>
-/// <param name="Clause">Where it stands in the province's document.</param>
+/// <param name="Clause">The sheet's position in the province's document.</param>
 /// <param name="Name">The act, and the heading of the column where there are several.</param>
 internal sealed record ReadSheet(string Clause, string Name)
 {
@@ -23,6 +23,6 @@ internal sealed record ReadSheet(string Clause, string Name)
     /// <summary>Why it could not be read, each with its row.</summary>
     public IReadOnlyList<string> Faults { get; init; } = [];
 
-    /// <summary>What whoever confirms it should look at.</summary>
+    /// <summary>The points that the person who confirms the sheet should check.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 }

@@ -21,7 +21,7 @@ internal sealed record RegisterHead(SheetLine Line, int Number, int Act, int Bas
     /// <summary>The column that numbers or names the grades.</summary>
     public int Grade => Circumstances.Count > 1 ? Circumstances.FirstOrDefault(column => Grades.Any(Line.Cell(column).Contains), -1) : -1;
 
-    /// <summary>Null for any other row, also for the headings of a list of leniency.</summary>
+    /// <summary>Reads a register's heading row. Returns null for any other row, including the headings of a list of leniency.</summary>
     public static RegisterHead? Of(SheetLine line)
     {
         var act = line.Cells.ToList().FindIndex(Acts.Contains);
@@ -40,6 +40,6 @@ internal sealed record RegisterHead(SheetLine Line, int Number, int Act, int Bas
         bool Has(int column, string[] words) => words.Any(line.Cell(column).Contains);
     }
 
-    /// <summary>Whether a row below has what these headings promise.</summary>
+    /// <summary>Whether a row below has the fines that these headings announce.</summary>
     public bool Fits(SheetLine row) => Fines.Count == 0 || Fines.Exists(column => FineCell.HasAmount(row.Cell(column), Line.Cell(column)));
 }

@@ -24,7 +24,7 @@ internal sealed class RegisterItem(RegisterHead head, string above)
         {
             var lines = SheetLine.Of(worksheet).ToList();
             var own = lines.Select(RegisterHead.Of).FirstOrDefault(each => each is not null);
-            // A further page may go on without headings.
+            // A later page may continue without headings.
             var goesOn = own is null && head is { Fines.Count: > 0 } && !ListReader.IsList(worksheet) && !lines.Exists(ProvinceSheet.Begins);
             if ((goesOn ? head : own) is { } first && lines.Exists(first.Fits))
                 head = Take(lines, goesOn ? head : null, items);
@@ -37,7 +37,7 @@ internal sealed class RegisterItem(RegisterHead head, string above)
         return (items, others);
     }
 
-    /// <summary>The words of a cell of the column of articles, with the law of the title where the cell names only the article.</summary>
+    /// <summary>The text of a cell in the articles column, with the law from the title added if the cell names only the article.</summary>
     public string BasisOf(string cell) =>
         head.Basis < 0 ? (SheetFigures.Cited(above).Count > 0 ? above : Below)
         : cell.StartsWith('第') && above.Count(sign => sign == '《') == 1 ? above[..(above.IndexOf('》', StringComparison.Ordinal) + 1)] + cell
@@ -69,7 +69,8 @@ internal sealed class RegisterItem(RegisterHead head, string above)
         return head;
     }
 
-    // A cell that is empty, or that says the same, is merged with the one above it. A number of its own may count grades as well as acts.
+    // A cell that is empty or repeats the one above is merged with it. A different number does not by itself start a new act, because numbers may count grades
+    // as well as acts.
     private bool GoesOn(SheetLine line)
     {
         return Same(head.Act) && (Same(head.Number) || Same(head.Basis));

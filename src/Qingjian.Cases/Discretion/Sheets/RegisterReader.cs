@@ -12,17 +12,17 @@ internal static class RegisterReader
     private const int LongestText = 500,
         LongestLabel = 16;
 
-    /// <summary>The rows that stand beside one cell of the column of articles.</summary>
+    /// <summary>The rows beside one cell of the articles column.</summary>
     /// <param name="Basis">The cell.</param>
     /// <param name="Penalty">What it cites, or else what the cell above it cites.</param>
-    /// <param name="Label">What tells it from the first part; empty in that one.</param>
+    /// <param name="Label">The text that distinguishes this part from the first; empty for the first part.</param>
     private sealed record Part(string Basis, List<Citation> Penalty, string Label, List<SheetLine> Lines);
 
     private sealed record Grade(SheetLine Line, string Text, FineCell Fine);
 
     public static IEnumerable<ReadSheet> Read(List<RegisterItem> items, string? formula)
     {
-        // Two acts under one place of a law are often a slip of the pen, and both tables would be offered for the same tier.
+        // Two violations under one provision of a law are often a clerical error, and both tables would be offered for the same tier.
         var firstAt = new Dictionary<string, RegisterItem>();
         foreach (var item in items)
         {

@@ -26,7 +26,7 @@ internal static class SheetBody
         return body;
     }
 
-    /// <param name="place">Its place among the factors, from nought.</param>
+    /// <param name="place">The factor's zero-based index.</param>
     /// <param name="field">What the values are: percent, grade or band.</param>
     public static JsonObject Factor(int place, string name, IEnumerable<(string Text, JsonNode Value)> grades, string field, bool mayNotApply = false)
     {
@@ -49,7 +49,7 @@ internal static class SheetBody
                 ),
             ]),
         };
-        // A sheet is known again by its text, so a field that older imports lack is written only where it holds.
+        // A re-imported sheet is recognised by its text, so a field that older imports lack is written only when it is true.
         if (mayNotApply)
             factor["may_not_apply"] = true;
         return factor;

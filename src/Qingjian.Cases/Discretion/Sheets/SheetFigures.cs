@@ -4,7 +4,7 @@ using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Discretion.Sheets;
 
-/// <summary>Reads articles, weights, amounts and formulas as a province's sheet writes them. What is not plainly one thing is not read.</summary>
+/// <summary>Reads articles, weights, amounts and formulas as a province's sheet writes them. Ambiguous text is not read.</summary>
 internal static partial class SheetFigures
 {
     private const string Figure = @"[0-9]{1,9}(?:\.[0-9]{1,4})?",
@@ -53,10 +53,10 @@ internal static partial class SheetFigures
     [GeneratedRegex($"^[^×*+]*(?:总和|之和)[×*](?:(?<law>[^×*+0-9]*最高[^×*+0-9]*$)|(?:[^×*+0-9]+[×*])?(?<a>{Figure})(?<u>{Unit})(?![元×*+÷/-]))")]
     private static partial Regex Product { get; }
 
-    /// <summary>A cell without blanks and line breaks, in narrow signs.</summary>
+    /// <summary>Removes a cell's blanks and line breaks, and converts it to half-width characters.</summary>
     public static string Plain(string cell) => string.Concat(UserInput.Narrow(cell).Where(sign => !char.IsWhiteSpace(sign)));
 
-    /// <summary>A plain cell with its amounts in figures: 处以十万元 becomes 处10万元. Words that are not plainly one number stay as they are.</summary>
+    /// <summary>Normalises a cell and writes its amounts in digits: 处以十万元 becomes 处10万元. Words that are not clearly one number are left unchanged.</summary>
     public static string InFigures(string cell)
     {
         var text = Plain(cell).Replace("处以", "处", StringComparison.Ordinal);
@@ -72,7 +72,7 @@ internal static partial class SheetFigures
             });
         return Between.Replace(text, "${least}至");
 
-        // 二三万 is a guess, and no number.
+        // 二三万 is an approximation, not a number.
         static decimal? Spoken(Match match) =>
             match.Groups["words"].Value is var words && (words.Length == 1 || words.AsSpan().IndexOfAny("十百千万") >= 0) ? ChineseNumber.Read(words) : null;
 
@@ -83,7 +83,7 @@ internal static partial class SheetFigures
     public static int? Grade(string cell) =>
         GradeForm.Match(Plain(cell)).Groups["grade"].Value is [var sign] ? (char.IsAsciiDigit(sign) ? sign - '0' : (int?)ChineseNumber.Read($"{sign}")) : null;
 
-    /// <summary>The places that stand right behind the name of a law; those in the quoted words of the article are not meant.</summary>
+    /// <summary>Parses the citations that directly follow the name of a law. Those inside the quoted text of the article are ignored.</summary>
     public static List<Citation> Cited(string text)
     {
         var places = new List<Citation>();
@@ -111,7 +111,7 @@ internal static partial class SheetFigures
         return [.. places.Distinct()];
     }
 
-    /// <summary>Per cent of 20% or 1/8. A bare number may be either, and counts only under a heading in per cent.</summary>
+    /// <summary>Parses a weight such as 20% or 1/8 as a percentage. A bare number is ambiguous, and is accepted only under a heading in per cent.</summary>
     public static decimal? Weight(string cell, bool inPercent)
     {
         if (Share.Match(Plain(cell)) is not { Success: true } match)
@@ -121,7 +121,7 @@ internal static partial class SheetFigures
         return Math.Abs(percent) > 100 || (bare && percent != 0 && !inPercent) ? null : UserInput.Trimmed(percent);
     }
 
-    /// <summary>The fines of 2万元以上4万元以下, 一万元以下, 20万元 or 所收费用3倍以上3.5倍以下, and what their figures count.</summary>
+    /// <summary>Parses a fine such as 2万元以上4万元以下, 一万元以下, 20万元 or 所收费用3倍以上3.5倍以下, with the unit of its figures.</summary>
     public static (FineBand Band, string Figures)? Band(string cell)
     {
         var text = Thousands.Replace(InFigures(cell), "");
@@ -136,7 +136,7 @@ internal static partial class SheetFigures
         return same == figures && one <= other ? (new FineBand(one, other, text), figures) : null;
     }
 
-    /// <summary>For each formula of a remark, by what the sum of the weights is multiplied; null for a formula of another form.</summary>
+    /// <summary>For each formula in a remark, what the sum of the weights is multiplied by; null for a formula of another form.</summary>
     public static List<WrittenFor?> Formulas(string remark) => [.. Formula.Matches(Plain(remark)).Select(formula => Multiplier(formula.Groups["sum"].Value))];
 
     private static WrittenFor? Multiplier(string formula)

@@ -20,7 +20,7 @@ internal static partial class SheetRemark
     [GeneratedRegex("罚款|处罚金额|计算结果")]
     private static partial Regex OfFine { get; }
 
-    // The amount of a formula, such as ×100万元, is no unit.
+    // An amount in a formula, such as ×100万元, is not a rounding unit.
     [GeneratedRegex("(?:到|至|按|按照|以|不足|舍去|舍弃)[“\"]?[一1]?(?<unit>万|千|百|十|0{1,4}|(?=元))[”\"]?(?:元|位|取整)")]
     private static partial Regex Unit { get; }
 
@@ -36,7 +36,7 @@ internal static partial class SheetRemark
         return (ways, units) is ([var way], [var unit]) ? new(way, unit) : null;
     }
 
-    /// <summary>What whoever confirms the sheet is told of a rounding that could not be read; nothing for any other remark.</summary>
+    /// <summary>Warns the person who confirms the sheet about a rounding rule that could not be read. Empty for any other remark.</summary>
     public static IEnumerable<string> Doubts(string remark) =>
         OfRounding(remark).Length > 0 && Rounding(remark) is null ? ["备注提到取整，但读不出方向或者单位。请在“取整”一栏选定，否则罚款算到元。"] : [];
 

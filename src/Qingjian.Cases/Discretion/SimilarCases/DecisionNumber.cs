@@ -24,7 +24,7 @@ internal enum NumberedKind
 /// <summary>文号 of any bureau: 渝环(两江)罚字〔2019〕71号, 豫0724环不罚决字〔2024〕2号, 津丽环罚字[2020]102002号.</summary>
 /// <param name="Head">Agency and kind, before the year.</param>
 /// <param name="Year">Four digits.</param>
-/// <param name="Serial">As it was written, with 第 and noughts before it.</param>
+/// <param name="Serial">The serial as written, including 第 and leading zeros.</param>
 internal sealed partial record DecisionNumber(string Head, int Year, string Serial)
 {
     [GeneratedRegex(
@@ -35,13 +35,13 @@ internal sealed partial record DecisionNumber(string Head, int Year, string Seri
     [GeneratedRegex("第|(?<![0-9])0+(?=[0-9])")]
     private static partial Regex Padding { get; }
 
-    /// <summary>With the brackets of official papers.</summary>
+    /// <summary>The number written with the brackets of official papers.</summary>
     public string Written => $"{Head}〔{Year}〕{Serial}号";
 
-    /// <summary>The same for every way of writing one number.</summary>
+    /// <summary>A key that is equal for every way of writing the same number.</summary>
     public string Key => $"{Head}/{Year}/{Padding.Replace(Serial, "")}";
 
-    /// <summary>Told by what follows 环, for the name of a place may hold any character.</summary>
+    /// <summary>Determined from the text after 环, because a place name may contain any character.</summary>
     public NumberedKind Kind =>
         Head[(Head.LastIndexOf('环') + 1)..] switch
         {
@@ -53,7 +53,7 @@ internal sealed partial record DecisionNumber(string Head, int Year, string Seri
             _ => NumberedKind.Other,
         };
 
-    /// <summary>Reads one in any width and with any of the usual brackets; null for what is none.</summary>
+    /// <summary>Parses a number in any character width and with any of the usual brackets; null if the text is not a decision number.</summary>
     public static DecisionNumber? Read(string typed) =>
         Form.Match(UserInput.NameKey(typed)) is { Success: true } parts
             ? new(parts.Groups["head"].Value, int.Parse(parts.Groups["year"].ValueSpan, CultureInfo.InvariantCulture), parts.Groups["serial"].Value)

@@ -1,18 +1,18 @@
 namespace Qingjian.Cases.Discretion.SimilarCases;
 
-/// <summary>How the fines of like cases lie, in yuan.</summary>
-/// <param name="Count">Of fines.</param>
+/// <summary>The distribution of the fines of similar cases, in yuan.</summary>
+/// <param name="Count">The number of fines.</param>
 /// <param name="Lower">First quartile.</param>
-/// <param name="Median">Second.</param>
-/// <param name="Upper">Third.</param>
+/// <param name="Median">Second quartile.</param>
+/// <param name="Upper">Third quartile.</param>
 /// <param name="UsualFrom">A lower fine is an outlier.</param>
-/// <param name="UsualTo">A higher one too.</param>
+/// <param name="UsualTo">A higher fine is an outlier.</param>
 internal sealed record FineSpread(int Count, Money Lower, Money Median, Money Upper, Money UsualFrom, Money UsualTo)
 {
-    /// <summary>Fewer say nothing of what is usual.</summary>
+    /// <summary>Fewer fines than this do not show what is usual.</summary>
     public const int Fewest = 5;
 
-    /// <summary>Quartiles by linear interpolation, and fences 1.5 times their distance beyond; null for too few fines.</summary>
+    /// <summary>Calculates the quartiles by linear interpolation, and fences 1.5 interquartile ranges beyond them; null for too few fines.</summary>
     public static FineSpread? Of(IEnumerable<Money> fines)
     {
         var sorted = fines.Select(fine => fine.Yuan).Order().ToList();

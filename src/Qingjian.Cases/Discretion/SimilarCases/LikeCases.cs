@@ -17,8 +17,8 @@ internal enum LikeOrigin
     Published,
 }
 
-/// <summary>类案 (办法30 art 41: like cases, like penalties): the nearest among the latest decisions of the same cause in the city of the case. The figures
-/// are the same for every reader, who is shown only the decisions that he may open.</summary>
+/// <summary>类案 (办法30 art 41: like cases, like penalties): the most similar among the latest decisions of the same cause in the case's city. The figures are the
+/// same for every reader, but readers are shown only the decisions that they may open.</summary>
 internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
 {
     /// <summary>This many of the latest are compared, so that the answer takes as long with 200,000 cases as with 1,000.</summary>
@@ -27,11 +27,11 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
         NearestPublished = 5;
 
     /// <param name="Name">Number of the decision.</param>
-    /// <param name="Origin">Where it lies.</param>
+    /// <param name="Origin">Where the decision comes from.</param>
     /// <param name="Path">Page of the console; for a published one the address of its notice.</param>
     /// <param name="Facts">违法事实.</param>
     /// <param name="On">Day of the decision.</param>
-    /// <param name="Fine">Yuan; nought for no fine, null where it is not known.</param>
+    /// <param name="Fine">In yuan; 0 for no fine, null if it is not known.</param>
     /// <param name="Distance">0 to 1.</param>
     /// <param name="Apart">Difference in each term; null for one that the case lacks.</param>
     internal sealed record Like(
@@ -47,7 +47,7 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
 
     /// <param name="Cases">The nearest first.</param>
     /// <param name="Compared">How many decisions were compared.</param>
-    /// <param name="Spread">Of the bureau's own fines among them: other provinces have other tables. Null for too few.</param>
+    /// <param name="Spread">The spread of the bureau's own fines only, because other provinces have other tables. Null for too few fines.</param>
     /// <param name="Formula">The distance in words.</param>
     /// <param name="Terms">Its terms.</param>
     internal sealed record Found(IReadOnlyList<Like> Cases, int Compared, FineSpread? Spread, string Formula, IReadOnlyList<DistanceTerm> Terms);
@@ -85,7 +85,7 @@ internal sealed class LikeCases(MattersDb db, Rulebook book, GatherKnown gather)
                 each.Assessment,
             })
             .ToListAsync(ct);
-        // A case against a person alone came of no other, and only its party tells it from that of a firm.
+        // A case against a person alone is not derived from another case, so only its party distinguishes it from a firm's case.
         own.RemoveAll(each => (each.Party.Post != null) != person);
         var ours = own.Select(each =>
             {

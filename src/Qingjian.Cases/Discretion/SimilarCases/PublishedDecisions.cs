@@ -1,10 +1,10 @@
 namespace Qingjian.Cases.Discretion.SimilarCases;
 
 /// <summary>A decision that another authority published, summarised and without its party.</summary>
-/// <param name="Name">Number, or the authority where the notice bore none.</param>
-/// <param name="Fine">Yuan; nought for no penalty, null where the notice did not say.</param>
+/// <param name="Name">The document number, or the authority's name if the notice has no number.</param>
+/// <param name="Fine">In yuan; zero for no penalty, null if the notice does not state it.</param>
 /// <param name="Source">Address of the notice.</param>
-/// <param name="Traits">What it is compared by.</param>
+/// <param name="Traits">The features by which the decision is compared with a case.</param>
 internal sealed record PublishedDecision(string Name, Money? Fine, string Source, Traits Traits);
 
 /// <summary>The published decisions that come with the program.</summary>
@@ -12,7 +12,7 @@ internal static class PublishedDecisions
 {
     private static readonly Lazy<IReadOnlyList<PublishedDecision>> Shipped = new(Read);
 
-    /// <summary>Those whose facts point first to this cause.</summary>
+    /// <summary>Lists the decisions for whose facts this cause is the first suggestion.</summary>
     public static IEnumerable<PublishedDecision> Of(string cause, Rulebook book, DateOnly day) =>
         Shipped.Value.Where(each => book.Causes(day).Suggest(each.Traits.Facts, "", day) is [var likeliest, ..] && likeliest == cause);
 

@@ -1,15 +1,15 @@
 namespace Qingjian.Cases.Discretion.SimilarCases;
 
-/// <summary>What cases of one cause are compared by; null where it is not known.</summary>
+/// <summary>The features by which cases of one cause are compared. An unknown feature is null.</summary>
 /// <param name="Multiple">超标倍数.</param>
-/// <param name="Days">Days of the act.</param>
+/// <param name="Days">How many days the act lasted.</param>
 /// <param name="Repeats">Violations within two years, this one counted.</param>
 /// <param name="Facts">违法事实.</param>
-/// <param name="Division">Six digits or more.</param>
+/// <param name="Division">The division code, six digits or more.</param>
 /// <param name="On">Day of the decision; today for a case that has none.</param>
 internal sealed record Traits(decimal? Multiple, int? Days, int? Repeats, string Facts, string Division, DateOnly? On)
 {
-    /// <summary>The distance as the page shows it.</summary>
+    /// <summary>The distance formula as the page shows it.</summary>
     public const string Formula = "距离 = Σ（权重 × 差异）÷ Σ权重，0为完全相同，1为完全不同。本案没有的项不计，对方不详的项差异记0.5。";
 
     private const double Unknown = 0.5;
@@ -28,7 +28,7 @@ internal sealed record Traits(decimal? Multiple, int? Days, int? Repeats, string
 
     private readonly HashSet<int> pairs = PairsOf(Facts);
 
-    /// <summary>How far another case lies in each term, 0 to 1; null for a term that this case lacks.</summary>
+    /// <summary>Returns the difference from another case in each term, from 0 to 1; null for a term that this case lacks.</summary>
     public IReadOnlyList<double?> Apart(Traits other) =>
         [
             Term((double?)Multiple, (double?)other.Multiple, (a, b) => Math.Abs(Math.Log(1 + a) - Math.Log(1 + b)) / Math.Log(4)),
@@ -45,7 +45,7 @@ internal sealed record Traits(decimal? Multiple, int? Days, int? Repeats, string
             Term(On?.DayNumber, other.On?.DayNumber, (a, b) => Math.Abs(a - b) / (5 * 365.25)),
         ];
 
-    /// <summary>The weighted mean of what <see cref="Apart"/> gave.</summary>
+    /// <summary>The weighted mean of the differences from <see cref="Apart"/>.</summary>
     public static double Distance(IReadOnlyList<double?> apart) =>
         Terms.Zip(apart).Sum(each => each.First.Weight * (each.Second ?? 0)) / Terms.Zip(apart).Sum(each => each.Second is null ? 0 : each.First.Weight);
 
@@ -62,6 +62,6 @@ internal sealed record Traits(decimal? Multiple, int? Days, int? Repeats, string
 }
 
 /// <param name="Name">What is compared.</param>
-/// <param name="Weight">All add up to 1.</param>
+/// <param name="Weight">The weights of all terms add up to 1.</param>
 /// <param name="How">The difference, in words.</param>
 internal sealed record DistanceTerm(string Name, double Weight, string How);

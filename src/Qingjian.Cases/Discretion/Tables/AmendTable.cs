@@ -1,11 +1,11 @@
 namespace Qingjian.Cases.Discretion.Tables;
 
-/// <summary>更正适用范围: the days of a table and the tiers for which it holds. It holds again once somebody else has confirmed it.</summary>
+/// <summary>更正适用范围: corrects the dates of a table and the tiers to which it applies. The table applies again once another person has confirmed it.</summary>
 internal sealed class AmendTable(Rulebook book) : EntityAction<OwnTable, AmendTable.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
-    /// <param name="FirstDay">From which it holds.</param>
-    /// <param name="LastDay">Up to which it holds; null while no end is known.</param>
+    /// <param name="FirstDay">The first day on which the table applies.</param>
+    /// <param name="LastDay">The last day on which the table applies; null while no end is known.</param>
     /// <param name="Tiers">Keys as <c>GET /{id}/tiers</c> gives them; null leaves them as they are.</param>
     internal sealed record Request(long Version, DateOnly FirstDay, DateOnly? LastDay = null, IReadOnlyList<string>? Tiers = null) : IRequest;
 
@@ -13,7 +13,7 @@ internal sealed class AmendTable(Rulebook book) : EntityAction<OwnTable, AmendTa
     public static Refusal? NotKeeper(Caller caller) =>
         caller.May(Permission.ConfirmRules) || caller.May(Permission.DispatchTasks) ? null : Refusal.OfCaller("no-duty", "裁量表由法制审核人员或者执法负责人导入和更正。");
 
-    /// <summary>Why these cannot be the days of a table, or null.</summary>
+    /// <summary>Returns a refusal if the first or last day is invalid, otherwise null.</summary>
     public static Refusal? WrongDays(DateOnly first, DateOnly? last) =>
         first.Year < 1980 ? Refusal.OfField("table-days", "firstDay", "请填写施行日期。")
         : last < first ? Refusal.OfField("table-days", "lastDay", "有效期的最后一天不能早于施行日期。")

@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Discretion.Tables;
 
-/// <summary>导入: a workbook becomes a draft if every cell can be read and every test vector comes out; else nothing is kept.</summary>
+/// <summary>导入: imports a workbook as a draft if every cell can be read and every test vector passes. Otherwise nothing is stored.</summary>
 internal static class ImportTable
 {
     /// <param name="FileId">The workbook, as <c>POST /api/files</c> stored it.</param>

@@ -17,14 +17,14 @@ internal enum OwnTableState
     Dropped,
 }
 
-/// <summary>One version of a discretion table that a bureau loaded, or one item of its list of leniency. Its content never changes: a change is a further
-/// one with a later first day. Its days and tiers can be corrected, and are then confirmed anew.</summary>
+/// <summary>One version of a discretion table that a bureau imported, or one item of its leniency list. The content never changes: a revision is a new row with
+/// a later first day. The dates and tiers can be corrected, and must then be confirmed again.</summary>
 internal sealed class OwnTable : IStateful<OwnTableState>, IShared
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
 
-    /// <summary>The areas below, once it is confirmed: their cases are weighed by it.</summary>
+    /// <summary>The subordinate divisions, set on confirmation. The table applies to their cases too.</summary>
     public string Guests { get; set; } = "";
 
     /// <summary>Name of the division.</summary>
@@ -36,27 +36,28 @@ internal sealed class OwnTable : IStateful<OwnTableState>, IShared
     /// <summary>V-codes with 、 between them; empty for all causes.</summary>
     public required string Causes { get; set; }
 
-    /// <summary>Keys of the tiers for which alone it holds (<see cref="TierChoice.Key"/>), with 、 between them; empty where it goes by its causes.</summary>
+    /// <summary>Keys of the only tiers to which the table applies (<see cref="TierChoice.Key"/>), separated by 、; empty if its causes decide where it
+    /// applies.</summary>
     public string Tiers { get; set; } = "";
 
-    /// <summary>The same in words.</summary>
+    /// <summary>The tiers to which the table applies, in words.</summary>
     public string Applies { get; set; } = "";
 
     /// <summary>The articles that a province's sheet cites; empty for a table from the template.</summary>
     public string Cited { get; init; } = "";
 
-    /// <summary>It is an item of a list of leniency.</summary>
+    /// <summary>Whether the row is an item of a leniency list rather than a table.</summary>
     public bool IsItem { get; init; }
     public bool ExampleOnly { get; init; }
 
-    /// <summary>From which its issuer put it in force.</summary>
+    /// <summary>The day on which the issuer put the table in force.</summary>
     public DateOnly FirstDay { get; set; }
     public DateOnly? LastDay { get; set; }
 
     /// <summary>The table as a law file; an assessment names it by the digest of this text.</summary>
     public required string Content { get; init; }
 
-    /// <summary>The workbook as it was uploaded; empty for what was pasted.</summary>
+    /// <summary>Id of the uploaded workbook; empty for pasted content.</summary>
     public required string FileId { get; init; }
     public required string ImportedBy { get; init; }
     public required string ImportedByName { get; init; }
@@ -67,14 +68,14 @@ internal sealed class OwnTable : IStateful<OwnTableState>, IShared
     public OwnTableState State { get; set; }
     public long Version { get; set; }
 
-    /// <summary>The table of a law file's text.</summary>
+    /// <summary>Parses the text of a law file as a discretion table.</summary>
     public static Outcome<DiscretionTable> Read(string content) => DiscretionTable.Read(new LawFile("discretion/own.json", Encoding.UTF8.GetBytes(content)));
 
     /// <exception cref="InvalidDataException">The stored text was changed from outside.</exception>
     public DiscretionTable Read() =>
         Read(Content).Try(out var table, out var why) ? table with { Rule = Dated(table.Rule) } : throw new InvalidDataException(why.Message);
 
-    /// <summary>The list that holds the one item.</summary>
+    /// <summary>Parses the content as a leniency list with this single item.</summary>
     /// <exception cref="InvalidDataException">The stored text was changed from outside.</exception>
     public LeniencyList ReadItem() =>
         LeniencyList.Read(new LawFile("leniency/own.json", Encoding.UTF8.GetBytes(Content))).Try(out var list, out var why)
@@ -88,7 +89,7 @@ internal sealed class OwnTable : IStateful<OwnTableState>, IShared
 
     public string[] TierKeys() => Tiers.Split('、', StringSplitOptions.RemoveEmptyEntries);
 
-    /// <summary>From now on it holds for these tiers alone.</summary>
+    /// <summary>Restricts the table to these tiers.</summary>
     public void Bind(IReadOnlyList<TierChoice> tiers)
     {
         Tiers = string.Join('、', tiers.Select(tier => tier.Key));
@@ -96,10 +97,11 @@ internal sealed class OwnTable : IStateful<OwnTableState>, IShared
         Applies = string.Join('；', tiers.Select(tier => tier.Said));
     }
 
-    /// <summary>A province's sheet for which the catalogue had no tier: it holds for nothing.</summary>
+    /// <summary>Whether this is a province's sheet that matches no tier of the catalogue, and so applies to no case.</summary>
     public bool Unmatched() => Cited.Length > 0 && Tiers.Length == 0;
 
-    /// <summary>The confirmed ones of a division and of those above it. The place of the act decides, whoever asks.</summary>
+    /// <summary>Queries the confirmed tables of a division and of the divisions above it. The place of the act decides, regardless of the caller's
+    /// scope.</summary>
     public static IQueryable<OwnTable> Around(MattersDb db, string division)
     {
         var around = Enumerable.Range(0, 4).Select(levels => division.PadRight(6, '0')[..(2 * levels)].PadRight(6, '0')).ToList();

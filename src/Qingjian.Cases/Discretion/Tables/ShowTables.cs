@@ -31,21 +31,21 @@ internal static class ShowTables
 
     /// <param name="Key">To be sent with <c>amend</c>.</param>
     /// <param name="Said">Cause, article, condition and range.</param>
-    /// <param name="Chosen">The table holds for it now.</param>
+    /// <param name="Chosen">Whether the table currently applies to this tier.</param>
     internal sealed record Tier(string Key, string Said, bool Chosen);
 
-    /// <summary>A table whole, in words.</summary>
-    /// <param name="Id">Of a shipped table its code, e.g. NR-EIA.</param>
+    /// <summary>A complete table, described in words.</summary>
+    /// <param name="Id">For a shipped table, its code, e.g. NR-EIA.</param>
     /// <param name="Title">Its name.</param>
     /// <param name="Source">Issuer, document and clause.</param>
-    /// <param name="Note">What of it was read in a text, and what not.</param>
+    /// <param name="Note">Which parts of the table were read in a source text, and which were not.</param>
     /// <param name="FirstDay">In force since.</param>
-    /// <param name="ExampleOnly">No paper rests on it.</param>
+    /// <param name="ExampleOnly">The table is only an example, so no paper is based on it.</param>
     /// <param name="NationalFactors">Its factors and grades are those of the national reference.</param>
     /// <param name="Causes">Codes and names.</param>
-    /// <param name="Rule">How it gives a fine, line by line.</param>
-    /// <param name="Factors">With their grades.</param>
-    /// <param name="Vectors">Each worked out now.</param>
+    /// <param name="Rule">How the table calculates a fine, line by line.</param>
+    /// <param name="Factors">The factors with their grades.</param>
+    /// <param name="Vectors">The test vectors, each calculated for this request.</param>
     internal sealed record Sheet(
         string Id,
         string Title,
@@ -60,8 +60,8 @@ internal static class ShowTables
         IReadOnlyList<Trial> Vectors
     );
 
-    /// <param name="Expected">Yuan, as the table's issuer has it.</param>
-    /// <param name="Computed">Yuan; null where the table refuses.</param>
+    /// <param name="Expected">The fine in yuan according to the table's issuer.</param>
+    /// <param name="Computed">The calculated fine in yuan; null if the calculation is refused.</param>
     /// <param name="Said">The calculation, or why there is none.</param>
     internal sealed record Trial(Money Expected, Money? Computed, string Said);
 
@@ -105,11 +105,12 @@ internal static class ShowTables
     private static Outcome<FileContentHttpResult> Download(DiscretionTable? table) =>
         table is null ? Refusal.NotFound : TypedResults.File(TableWriter.Write(table), XlsxBook.MediaType, $"{table.Rule.Title}.xlsx");
 
-    // The template has no place for what a province's sheet says.
+    // A province's sheet cannot be downloaded, because the template cannot represent its content.
     private static Outcome<FileContentHttpResult> DownloadOwn(OwnTable? own) =>
         own is { Cited.Length: > 0 } ? Refusal.Of("table-not-template", "这张表不是按模板导入的，请下载导入时的原文件。") : Download(own?.Read());
 
-    // Those for which it holds, then those that it could hold for: by the words asked for, or without any by the articles that it cites.
+    // Lists the tiers to which the table applies, then the candidate tiers. Candidates are found by the search words or, if there are none, by the articles
+    // that the table cites.
     private static async Task<Outcome<List<Tier>>> Tiers(string id, string? q, [AsParameters] Shelf shelf, CancellationToken ct)
     {
         if (await shelf.Own(id, ct) is not { } own)

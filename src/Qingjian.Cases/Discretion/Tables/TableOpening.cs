@@ -2,7 +2,7 @@ using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Cases.Discretion.Tables;
 
-/// <summary>For the opening guide: whether fines can be weighed by a table that is no example.</summary>
+/// <summary>Reports to the opening guide whether a real table, not just an example, is available for assessing fines.</summary>
 internal sealed class TableOpening(MattersDb db, Rulebook book) : IOpeningSource
 {
     public async Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct)

@@ -38,8 +38,8 @@ internal sealed partial class TableReader
     private static partial Regex CauseForm { get; }
 
     /// <param name="content">xlsx, xls or csv.</param>
-    /// <param name="id">Id that the table is to bear.</param>
-    /// <param name="catalogue">Says which causes there are.</param>
+    /// <param name="id">The id to give the table.</param>
+    /// <param name="catalogue">The catalogue against which cause codes are checked.</param>
     public static Outcome<string> Read(Stream content, string id, CauseCatalogue catalogue)
     {
         if (!SheetReader.ReadAll(content).Try(out var sheets, out var why))
@@ -56,7 +56,8 @@ internal sealed partial class TableReader
             return why;
         if (TableTrial.Flaw(table) is { } flaw)
             return Refusal.Of("table-flaw", flaw);
-        // In a formula it matters where such a factor stands: as a multiplier it would wipe the others out.
+        // A factor that may not apply needs its own test vector, because its position in a formula matters: as a multiplier it would turn the other factors to
+        // zero.
         var left = table.Vectors.SelectMany(vector => vector.Choices).Where(each => each.Value == DiscretionFactor.NotApplicable).Select(each => each.Key);
         if (table.Formula is not null && table.Factors.FirstOrDefault(factor => factor.MayNotApply && !left.Contains(factor.Id)) is { } untried)
             return Refusal.Of(
@@ -78,7 +79,7 @@ internal sealed partial class TableReader
             faults.Take(MaxFaults).GroupBy(each => each.Place).ToDictionary(same => same.Key, same => same.Select(each => each.What).ToArray())
         );
 
-    // A heading is the same with or without its unit, and in either width.
+    // A heading matches with or without its unit, and in full-width or half-width characters.
     private static string? TitleOf(string cell, string[] titles) =>
         UserInput.NameKey(cell).Trim('*', ':') is var typed ? titles.FirstOrDefault(title => UserInput.NameKey(title) == typed || title.Split('（')[0] == typed) : null;
 
@@ -166,7 +167,7 @@ internal sealed partial class TableReader
         };
     }
 
-    // No vector has to touch a bound, so a share that lost its percent sign would pass unseen.
+    // No test vector has to reach a bound, so a percentage that lost its percent sign would otherwise go unnoticed.
     private decimal Bound(string title)
     {
         var percent = Number(Head(title), title, 0, 100) ?? 0;
@@ -191,7 +192,7 @@ internal sealed partial class TableReader
         var factors = new List<(string Id, List<Line> Lines)>();
         foreach (var line in grades)
         {
-            // People write what a factor's rows share into the first alone.
+            // Users write the values that a factor's rows share into the first row only.
             var id = UserInput.NameKey(Text(line, FactorId, factors.Count == 0));
             if (factors is [.., var last] && (id.Length == 0 || id == last.Id))
                 last.Lines.Add(line);
@@ -270,7 +271,7 @@ internal sealed partial class TableReader
     private string Text(Line line, string title, bool required = false)
     {
         var whole = UserInput.Line(line.Cells.GetValueOrDefault(title));
-        // 无 is a grade, and elsewhere a sign for nothing.
+        // 无 is a valid grade; in other columns it means an empty cell.
         var text = title == Grade ? whole : UserInput.Filled(whole);
         var fault =
             SheetText.IsError(text) ? $"{title}是没有结果或者出错的公式，请直接填写内容。"

@@ -3,7 +3,7 @@ using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Discretion.Tables;
 
-/// <summary>The words of the workbook of a discretion table, for those who write it and those who read it.</summary>
+/// <summary>The headings and terms of a discretion table's workbook, shared by its writer and its reader.</summary>
 internal static class TableWords
 {
     public const string Title = "名称",
@@ -64,10 +64,10 @@ internal static class TableWords
 
     public static readonly (string Word, FineRounding Value)[] Roundings = [.. FineRounding.All.Select(rule => (rule.InWords(), rule))];
 
-    /// <summary>A rule of rounding as a law file has it.</summary>
+    /// <summary>Converts a rounding rule to the JSON of a law file.</summary>
     public static JsonObject Written(FineRounding rule) => new() { ["way"] = rule.Way.ToString().ToLowerInvariant(), ["unit"] = rule.Unit };
 
-    /// <summary>A formula with the signs that the parser knows.</summary>
+    /// <summary>Replaces the operator signs of a formula with those that the parser accepts.</summary>
     public static string Operators(string formula) =>
         UserInput.Narrow(formula.Replace("²", "^2", StringComparison.Ordinal)).Replace('×', '*').Replace('÷', '/').Replace('−', '-');
 

@@ -6,7 +6,7 @@ using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Discretion.Tables;
 
-/// <summary>One tier of one law in the catalogue, as something that a table can be tied to.</summary>
+/// <summary>One tier of one law in the catalogue, to which a table can be bound.</summary>
 internal sealed class TierChoice(LawCandidate basis)
 {
     private readonly Lazy<List<Citation>> penalty = new(() => Places(basis.PenaltyLaw)),
@@ -16,7 +16,7 @@ internal sealed class TierChoice(LawCandidate basis)
 
     public string Key { get; } = KeyOf(basis);
 
-    /// <summary>Cause, item, article, condition and range.</summary>
+    /// <summary>The tier in words: cause, item, article, condition and range.</summary>
     public string Said =>
         $"{basis.Name}{(basis.ItemName is { } item ? $"（{item}）" : "")}：{basis.PenaltyLaw}"
         + $"{(basis.Responsible is null ? "" : "，对责任人员")}{(basis.Condition() is { } condition ? $"，{condition}" : "")}，{Fine?.InWords() ?? "不罚款"}";
@@ -33,8 +33,8 @@ internal sealed class TierChoice(LawCandidate basis)
         return [.. firms.Concat(PersonsLaw.Of(firms)).Select(each => new TierChoice(each))];
     }
 
-    /// <summary>The tiers whose penalty article a sheet cites and whose range it was written for. Where one article punishes several acts, the duty tells
-    /// which.</summary>
+    /// <summary>Finds the tiers whose penalty article a sheet cites and whose range it was written for. If one article punishes several acts, the cited duty
+    /// selects among them.</summary>
     public static List<TierChoice> OfSheet(List<TierChoice> all, DiscretionTable table, IReadOnlyList<Citation> penalty, IReadOnlyList<Citation> duty)
     {
         var persons = table.WrittenFor?.OfPersons == true;
@@ -43,11 +43,11 @@ internal sealed class TierChoice(LawCandidate basis)
         return named.Count == 0 ? found : found.FindAll(tier => named.Contains(tier.Basis.Row()));
     }
 
-    /// <summary>The tiers of the acts that break a duty, but for the aggravated ones beside an ordinary one.</summary>
+    /// <summary>Finds the tiers of the acts that breach a duty, except aggravated tiers that accompany an ordinary tier.</summary>
     public static List<TierChoice> OfDuty(List<TierChoice> all, IReadOnlyList<Citation> duty) =>
         all.FindAll(tier => tier.Basis.Responsible is null && (tier.Basis.Tier?.Id is null || tier.Basis.Tier.If is null) && Meet(tier.duty.Value, duty));
 
-    /// <summary>Whether its penalty article is among these.</summary>
+    /// <summary>Whether the tier's penalty article is among the cited articles.</summary>
     public bool Punishes(IReadOnlyList<Citation> cited) => Meet(penalty.Value, cited);
 
     /// <summary>Whether the amounts of a table are those of this tier. A fixed amount at the lower end belongs to the tier below, and
@@ -73,7 +73,7 @@ internal sealed class TierChoice(LawCandidate basis)
 
     private static List<Citation> Places(string text) => [.. (Citation.Read(text) ?? []).Select(place => place with { Law = StatuteNames.Of(place.Law) })];
 
-    // Both may name the paragraph of the amount beside their item, so items decide where both have some.
+    // Both lists may cite the paragraph that sets the amount as well as their own item, so the items decide if both lists have any.
     private static bool Meet(List<Citation> ours, IReadOnlyList<Citation> theirs) =>
         ours.GroupBy(place => (place.Law, place.Article))
             .Any(mine =>

@@ -6,12 +6,12 @@ namespace Qingjian.Cases.Measures.Counts;
 internal static class CountMeasures
 {
     /// <param name="Name">The month or area.</param>
-    /// <param name="Figures">One for each kind, in the order of the sum.</param>
+    /// <param name="Figures">One figure for each kind, in the same order as in the sum.</param>
     internal sealed record Line(string Name, IReadOnlyList<Figure> Figures);
 
     /// <param name="Sum">One figure for each kind.</param>
-    /// <param name="Months">Every month from the first to the last that has any.</param>
-    /// <param name="Areas">Every county, or city itself, that has any.</param>
+    /// <param name="Months">Every month from the first to the last with a measure.</param>
+    /// <param name="Areas">Every county, and the city itself, that has a measure.</param>
     internal sealed record Table(IReadOnlyList<Figure> Sum, IReadOnlyList<Line> Months, IReadOnlyList<Line> Areas);
 
     public static void Map(RouteGroupBuilder measures) => measures.MapGet("/statistics", Handle).Requires(Permission.ReadCases).WithSummary("配套措施统计");
@@ -64,7 +64,7 @@ internal static class CountMeasures
             ];
     }
 
-    // A month of which the question or the present day leaves only a part says which.
+    // Names a month, and adds the days covered if the query or today's date limits it to a part.
     internal static string NameOf(DateOnly from, DateOnly to, DateOnly today)
     {
         var last = from <= today && today < to ? today : to;

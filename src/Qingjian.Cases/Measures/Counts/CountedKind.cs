@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Counts;
 
-/// <summary>One thing that is counted.</summary>
+/// <summary>One entity that is counted.</summary>
 internal sealed class CountedRow
 {
     public required string Id { get; init; }
@@ -15,16 +15,17 @@ internal sealed class CountedRow
     /// <summary>The party, or the title of the case.</summary>
     public required string Title { get; init; }
 
-    /// <summary>The instant by which it falls into a period.</summary>
+    /// <summary>The time that decides in which period the entity is counted.</summary>
     public DateTimeOffset? At { get; init; }
 }
 
-/// <summary>A column of the counts of measures. A wing that registers one as a singleton says what counts; else its track counts from its beginning.</summary>
-/// <param name="Key">Name in addresses.</param>
+/// <summary>A column of the counts of measures. A feature that registers a column as a singleton defines what counts; otherwise its sub-procedure counts from
+/// its beginning.</summary>
+/// <param name="Key">The name used in URLs.</param>
 /// <param name="Title">Chinese word.</param>
-/// <param name="Definition">What is counted, by which day.</param>
-/// <param name="Row">Class of the things.</param>
-/// <param name="All">The things that the caller may see.</param>
+/// <param name="Definition">What is counted, and by which date.</param>
+/// <param name="Row">Class of the counted entities.</param>
+/// <param name="All">The entities that the caller may see.</param>
 internal sealed record CountedKind(string Key, string Title, string Definition, Type Row, Func<MattersDb, IQueryable<CountedRow>> All)
 {
     public static readonly CountedKind DailyFines = new(
@@ -46,10 +47,10 @@ internal sealed record CountedKind(string Key, string Title, string Definition, 
                 })
     );
 
-    /// <param name="key">Name in addresses.</param>
+    /// <param name="key">The name used in URLs.</param>
     /// <param name="title">Chinese word.</param>
     /// <param name="definition">What is counted.</param>
-    /// <param name="at">Name of the instant of the track by which it counts; a track in which it is null does not.</param>
+    /// <param name="at">Name of the track's time property that decides the period. A track in which it is null is not counted.</param>
     /// <param name="only">Which tracks count; null for all.</param>
     public static CountedKind Of<T>(string key, string title, string definition, string at, Expression<Func<T, bool>>? only = null)
         where T : SubProcedure => new(key, title, definition, typeof(T), db => db.Set<T>()
@@ -64,12 +65,12 @@ internal sealed record CountedKind(string Key, string Title, string Definition, 
                     At = EF.Property<DateTimeOffset?>(procedure, at),
                 }));
 
-    /// <summary>What counts in an area and period: the rows of the figure and of the list behind it.</summary>
+    /// <summary>Queries the rows counted in an area and period, both for the figure and for its drill-down list.</summary>
     public IQueryable<CountedRow> Within(MattersDb db, ListQuery query) =>
         All(db).Where(row => row.At != null).InDivision(query.Division, row => row.Division).Between(query, row => row.At);
 }
 
-/// <summary>All columns: those that wings registered, then every other kind of side track.</summary>
+/// <summary>All columns: those that features registered, then every other kind of sub-procedure.</summary>
 internal sealed class CountedKinds(IEnumerable<CountedKind> told, IEnumerable<TrackKind> tracks, IEnumerable<IStateMachine> stateMachines)
 {
     public IReadOnlyList<CountedKind> All { get; } =

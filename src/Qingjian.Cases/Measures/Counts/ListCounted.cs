@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Measures.Counts;
 /// <summary>The rows behind a figure of the counts of measures.</summary>
 internal static class ListCounted
 {
-    /// <param name="Kind">Key of the kind; the first kind when it is none.</param>
+    /// <param name="Kind">Key of the kind; a missing or unknown key selects the first kind.</param>
     /// <param name="Area">Only this county, or this city without its counties.</param>
     internal sealed record Filter(string? Kind = null, string? Area = null);
 

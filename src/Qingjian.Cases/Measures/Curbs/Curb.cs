@@ -41,14 +41,14 @@ internal enum CurbKind
     Stop,
 }
 
-/// <summary>What was handed in on an order: plan, report of completion, follow-up, the government's answer.</summary>
-/// <param name="Title">Which of them, Chinese.</param>
+/// <summary>A submission on an order: the plan, the completion report, the follow-up or the government's answer.</summary>
+/// <param name="Title">The kind of submission, in Chinese.</param>
 /// <param name="On">Its Beijing day.</param>
 /// <param name="Text">What it says.</param>
 /// <param name="FileIds">Stored files.</param>
 internal sealed record CurbFiling(string Title, DateOnly On, string Text, IReadOnlyList<string> FileIds);
 
-/// <summary>限制生产 or 停产整治 (限停办法): carries out a penalty of that kind, until the party has put things right.</summary>
+/// <summary>限制生产 or 停产整治 (限停办法): enforces a penalty of that kind until the party has completed the rectification.</summary>
 internal sealed class Curb : Restraint, IStateful<CurbState>, IHoldsFiles
 {
     /// <summary>Keys of its clocks.</summary>
@@ -97,7 +97,7 @@ internal sealed class Curb : Restraint, IStateful<CurbState>, IHoldsFiles
 
     public IEnumerable<string> Files() => Filings.SelectMany(filing => filing.FileIds);
 
-    /// <summary>It holds no longer from a Beijing day, and the follow-up is due.</summary>
+    /// <summary>Lifts the order from the given Beijing day and starts the follow-up clock.</summary>
     public async Task Lift(CaseWork work, DateOnly on)
     {
         EndedOn = on;

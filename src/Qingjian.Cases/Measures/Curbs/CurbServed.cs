@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Curbs;
 
-/// <summary>The order holds from its receipt: the party's plan is due, and a limit has its term (限停办法 arts 15, 16).</summary>
+/// <summary>The order takes effect on receipt: the clock for the party's plan starts, and so does the term of a production limit (限停办法 arts 15, 16).</summary>
 internal sealed class CurbServed(CaseServices services) : SubProcedureAction<Curb, PaperServed>(services)
 {
     protected override async Task<Refusal?> Execute(Curb procedure, PaperServed request, CaseWork work)

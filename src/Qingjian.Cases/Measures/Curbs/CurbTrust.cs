@@ -2,7 +2,8 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Measures.Curbs;
 
-/// <summary>The papers on production cite an order of the ministry that may be repealed (<c>law/trust</c>), so they wait for the legal desk, once.</summary>
+/// <summary>The papers on production curbs cite a ministry order that may have been repealed (<c>law/trust</c>), so the legal desk must confirm it once before
+/// they are issued.</summary>
 internal sealed class CurbTrust(MeasureLaw law, IRuleConfirmations confirmations)
 {
     public Rule<CaseWork> Confirmed => new("rule-unconfirmed", "法制人员已经确认限产、停产的规章仍然有效", "", Unconfirmed);

@@ -4,7 +4,7 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Cases.Measures.Curbs;
 
-/// <summary>Asks the legal desk for the confirmation that <see cref="CurbTrust"/> demands, once an order is due or one that was made may need a further
+/// <summary>Asks the legal desk for the confirmation that <see cref="CurbTrust"/> requires, as soon as an order is due or an existing order may need a further
 /// paper.</summary>
 internal sealed class CurbTrustInbox(MattersDb db, MeasureLaw law, IRuleConfirmations confirmations) : IInboxSource
 {

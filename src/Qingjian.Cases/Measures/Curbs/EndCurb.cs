@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Curbs;
 
-/// <summary>终止: the order has lost its object, because the decision fell or the party has ceased to exist.</summary>
+/// <summary>终止: ends an order that no longer has a purpose, because the decision no longer stands or the party has ceased to exist.</summary>
 internal sealed class EndCurb(CaseServices services) : SubProcedureAction<Curb, ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Decider;

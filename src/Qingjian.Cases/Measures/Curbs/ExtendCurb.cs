@@ -5,7 +5,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Curbs;
 
-/// <summary>延长限制生产 (DOC34E, 限停办法 art 15): by the head, in time, once.</summary>
+/// <summary>延长限制生产 (DOC34E, 限停办法 art 15): the head may extend the term once, before it expires.</summary>
 [Issues("DOC34E")]
 internal sealed class ExtendCurb(CaseServices services, CurbTrust trust) : SubProcedureAction<Curb, Ticked>(services)
 {

@@ -35,7 +35,7 @@ internal sealed class FileCompletion(CaseServices services, FileStore files) : S
         procedure.Filings = [.. procedure.Filings, new("整改完成情况", on, text, [.. stored.Select(one => one.Id)])];
         await work.StartClock(Curb.ReportTerm, request.DoneOn);
         await work.EndClock(Curb.ReportTerm, "已备案", on);
-        // A limit that ran out before the filing ended by itself.
+        // A production limit whose term expired before the filing has already ended automatically.
         var ranOut = procedure.EndsOn < on;
         await work.EndClock(Curb.Term, ranOut ? "期满" : "备案之日解除", ranOut ? procedure.EndsOn : on);
         await procedure.Lift(work, ranOut ? procedure.EndsOn!.Value.AddDays(1) : on);

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Curbs;
 
-/// <summary>跟踪检查 (限停办法 art 20). The same act again after a stop goes to the government (art 8).</summary>
+/// <summary>跟踪检查 (限停办法 art 20). If the same violation recurs after a production stop, it is referred to the government (art 8).</summary>
 internal sealed class FollowUpCurb(CaseServices services, FileStore files) : SubProcedureAction<Curb, FollowUpCurb.Request>(services)
 {
     internal sealed record Request(

@@ -13,10 +13,10 @@ internal sealed class OrderCurb(CaseServices services, MeasureLaw law, CurbTrust
     private const string Articles = "限制生产停产整治办法第十一条，生态环境行政处罚办法第八条、第四十六条、第五十二条";
     private const string Undecided = "是行政处罚，须先告知陈述申辩和听证权利、经集体讨论并写入处罚决定。请在调查报告中建议该处罚种类。";
 
-    /// <param name="GroundId">A ground of <c>law/measures</c>; it tells which of the two is ordered.</param>
+    /// <param name="GroundId">A ground of <c>law/measures</c>, which determines whether a limit or a stop is ordered.</param>
     /// <param name="Manner">改正方式.</param>
     /// <param name="Version">Version of the case shown.</param>
-    /// <param name="Items">The ticks.</param>
+    /// <param name="Items">The ticked review items.</param>
     internal sealed record Request(
         [FormField("法定情形")] string GroundId,
         [FormField("改正方式", MaxLength = 2000, Hint = "限制生产的写明限产的比例或者工序，写入决定书")] string Manner,

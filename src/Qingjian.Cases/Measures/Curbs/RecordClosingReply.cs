@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Curbs;
 
-/// <summary>登记政府批复: the plant is closed, or the order goes on where it stood.</summary>
+/// <summary>登记政府批复: either the plant is closed, or the order continues from its previous state.</summary>
 internal sealed class RecordClosingReply(CaseServices services, FileStore files) : SubProcedureAction<Curb, RecordClosingReply.Request>(services)
 {
     internal sealed record Request(

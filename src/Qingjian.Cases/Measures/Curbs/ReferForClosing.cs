@@ -14,7 +14,7 @@ internal sealed class ReferForClosing(CaseServices services, MeasureLaw law, Cur
     /// <param name="Government">The government that may approve.</param>
     /// <param name="Reason">The facts that meet the ground.</param>
     /// <param name="Version">Version shown.</param>
-    /// <param name="Items">The ticks.</param>
+    /// <param name="Items">The ticked review items.</param>
     internal sealed record Request(
         [FormField("法定情形")] string GroundId,
         [FormField("有批准权的人民政府", Picker = Picker.Government)] string Government,

@@ -3,34 +3,34 @@ using Qingjian.Cases.Ordinary.Papers;
 
 namespace Qingjian.Cases.Measures.DailyFines;
 
-/// <summary>One order to rectify with its re-inspection, and the days it brings.</summary>
+/// <summary>One order to rectify with its re-inspection, and the days that it adds to the daily fine.</summary>
 /// <param name="PaperId">The order.</param>
 /// <param name="Number">Its number.</param>
 /// <param name="ServedOn">Beijing day of its receipt; null before.</param>
 /// <param name="LastDay">Last day for the re-inspection; null where the calendar does not reach.</param>
 /// <param name="FoundOn">Day of the re-inspection; null before.</param>
-/// <param name="Finding">What it found.</param>
+/// <param name="Finding">The result of the re-inspection.</param>
 internal sealed record OrderRound(string PaperId, string Number, DateOnly? ServedOn, DateOnly? LastDay, DateOnly? FoundOn, ReinspectionFinding? Finding)
 {
-    /// <summary>The daily case that has charged it already.</summary>
+    /// <summary>The daily-fine case that has already charged this round.</summary>
     public string? ChargedIn { get; init; }
 
     /// <summary>Days that are fined, from the day after the service.</summary>
     public int Days { get; init; }
 
-    /// <summary>Why so many, or none, with the article.</summary>
+    /// <summary>The explanation of the number of days, or of why there are none, with the article.</summary>
     public string Working { get; init; } = "";
 }
 
 /// <summary>计罚日数 (按日办法 arts 10-20; rulings U3, U13, U18). Pure.</summary>
 internal static class DailyDays
 {
-    /// <param name="rounds">In their order.</param>
+    /// <param name="rounds">The rounds in chronological order.</param>
     /// <param name="halts">Beijing days from which a seizure or an order on production ended the discharge.</param>
-    /// <returns>The same rounds, each with its days and its line.</returns>
+    /// <returns>The same rounds, each with its days and its explanation.</returns>
     public static List<OrderRound> Count(IReadOnlyList<OrderRound> rounds, IEnumerable<DateOnly> halts)
     {
-        // A discharge that was halted before the first order and found after it had begun again.
+        // Ignores halts before the first order was served: a discharge found after that order had started again.
         var halt = halts.Where(day => day >= rounds.Min(round => round.ServedOn)).Min(day => (DateOnly?)day);
         var (counted, ended) = (new List<OrderRound>(), false);
         foreach (var round in rounds)
@@ -45,7 +45,7 @@ internal static class DailyDays
         return counted;
     }
 
-    /// <summary>The amount line by line.</summary>
+    /// <summary>Explains the calculation of the amount, line by line.</summary>
     public static List<string> Working(IReadOnlyList<OrderRound> counted, Money perDay)
     {
         var days = counted.Sum(round => round.Days);

@@ -6,10 +6,10 @@ using Qingjian.Judgement.Deadlines;
 
 namespace Qingjian.Cases.Measures.DailyFines;
 
-/// <summary>Gathers what a daily fine rests on from the original case, and writes it into the case that imposes it.</summary>
+/// <summary>Collects the basis of a daily fine from the original case, and writes it into the case that imposes the fine.</summary>
 internal sealed class DailyReckoning(MattersDb db, SubProcedureStore procedures, Rulebook book, CaseLaw causes, MeasureLaw law)
 {
-    /// <summary>The daily cases that follow on a case, oldest first.</summary>
+    /// <summary>Lists the daily-fine cases that arose from a case, oldest first.</summary>
     public Task<List<Case>> Following(string originalId, CancellationToken ct) =>
         db.Set<Case>().AsNoTracking().Where(caseFile => caseFile.OriginalId == originalId).OrderBy(caseFile => caseFile.CreatedAt).ToListAsync(ct);
 
@@ -53,7 +53,7 @@ internal sealed class DailyReckoning(MattersDb db, SubProcedureStore procedures,
     public IEnumerable<Violation> Liable(Case original) =>
         original.Punished(original.Decision?.Penalty).Where(one => Provides(one, one.ActTo) || Provides(one, db.Today));
 
-    // Whether the law of a day knows a daily fine for the act.
+    // Whether the law in force on a day allows a daily fine for the act.
     private bool Provides(Violation one, DateOnly day)
     {
         if (one.Law is null)
@@ -68,8 +68,8 @@ internal sealed class DailyReckoning(MattersDb db, SubProcedureStore procedures,
             $"“{one.CauseName}”不属于可以按日连续处罚的违法排放、倾倒、处置行为（生态环境法典第一千零六十条；法典施行前的，按日连续处罚办法第五条）。"
         );
 
-    /// <summary>The daily fine that the rounds of a case give now, or why there is none.</summary>
-    /// <param name="violation">Number of the one that goes on; null takes the first for which the law knows a daily fine.</param>
+    /// <summary>Calculates the daily fine from the current rounds of a case, or returns the reason why there is none.</summary>
+    /// <param name="violation">Number of the continuing violation; null selects the first for which the law allows a daily fine.</param>
     public async Task<Outcome<DailyFine>> Fine(Case original, int? violation, Case? daily, DateOnly? stoppedOn, CancellationToken ct)
     {
         if (!original.Violation(violation ?? Liable(original).FirstOrDefault()?.Number).Try(out var one, out var unknown))
@@ -95,7 +95,7 @@ internal sealed class DailyReckoning(MattersDb db, SubProcedureStore procedures,
                 .Select(round => new DailyStretch(round.PaperId, round.Number, round.ServedOn!.Value, round.FoundOn!.Value, round.Days)),
         ];
         var last = stretches[^1].To;
-        // No day is fined under a law that knew no daily fine for it.
+        // No day may be fined under a law that did not allow a daily fine for the act.
         if (!Provides(one, stretches[0].From) || !Provides(one, last))
             return NoDailyFine(one);
         var punished = Basis(one, last).PenaltyLaw;
@@ -103,7 +103,7 @@ internal sealed class DailyReckoning(MattersDb db, SubProcedureStore procedures,
         return new DailyFine(decision.Number, decision.On, perDay, stretches, DailyDays.Working(rounds, perDay), basis, stoppedOn) { Violation = one.Number };
     }
 
-    /// <summary>Facts, basis, amount and the papers that prove them go into the daily case; nobody types them.</summary>
+    /// <summary>Writes the facts, basis, amount and supporting papers into the daily-fine case, so that nobody has to type them.</summary>
     public async Task Write(CaseWork work, Case original, Case daily, DailyFine fine)
     {
         (daily.Daily, daily.ActFrom, daily.ActTo) = (fine, fine.Stretches[0].From, fine.Stretches[^1].To);
@@ -162,7 +162,8 @@ internal sealed class DailyReckoning(MattersDb db, SubProcedureStore procedures,
         return next.Concat(holding).FirstOrDefault() ?? first;
     }
 
-    // By the law of the order's own day, as its clock counts. Where the calendar does not reach, the unshifted day is in time for sure.
+    // The last day for the re-inspection, under the law in force when the order was issued, as the order's clock counts it. Where the calendar does not reach,
+    // the unshifted day is certain to be in time.
     private DateOnly? LastDay(Rectification order) =>
         order.ServedOn is not { } served
             ? null

@@ -16,7 +16,7 @@ internal static class ListDailyFines
     /// <param name="Days">Days fined.</param>
     /// <param name="Total">Yuan.</param>
     /// <param name="From">First Beijing day fined.</param>
-    /// <param name="To">Last one.</param>
+    /// <param name="To">Last Beijing day fined.</param>
     internal sealed record Row(
         string Id,
         string Number,

@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Measures.DailyFines;
 
-/// <summary>安排暗查 (按日办法 art 10): the day lies before the two officers, and nothing that the party reads tells it.</summary>
+/// <summary>安排暗查 (按日办法 art 10): the planned day is shown to the two officers, and appears in nothing that the party can read.</summary>
 internal sealed class PlanReinspection(CaseServices services) : CaseAction<PlanReinspection.Request>(services)
 {
     internal sealed record Request([FormField("暗查日期", Hint = "不通知当事人，企业账号看不到")] DateOnly On, long Version) : IRequest;

@@ -4,12 +4,12 @@ using Qingjian.Cases.Ordinary.InvestigationStage;
 
 namespace Qingjian.Cases.Measures.DailyFines;
 
-/// <summary>提请按日连续处罚 (按日办法 arts 5, 7, 15): a case of its own, which goes the whole ordinary way with an amount that the rounds fix.</summary>
+/// <summary>提请按日连续处罚 (按日办法 arts 5, 7, 15): creates a separate case, which follows the whole ordinary procedure with an amount fixed by the rounds.</summary>
 internal sealed class ProposeDailyFine(CaseServices services, DailyReckoning reckoning) : CaseAction<ProposeDailyFine.Request>(services)
 {
     internal sealed record Request([FormField("立案理由", MaxLength = 2000)] string Reason, long Version) : IRequest, IHasReason
     {
-        /// <summary>Number of the violation that goes on; needed where several can be fined by the day.</summary>
+        /// <summary>Number of the continuing violation; required if several can be fined by the day.</summary>
         [FormField("拒不改正的违法行为", Optional = true)]
         public int? Violation { get; init; }
     }
@@ -63,7 +63,7 @@ internal sealed class ProposeDailyFine(CaseServices services, DailyReckoning rec
             EnterpriseId = original.EnterpriseId,
             Agency = original.Agency,
             Party = original.Party,
-            // A clue has one case. This one came of a re-inspection, and stands for its own clue.
+            // A clue has only one case. This case arose from a re-inspection, so it uses its own id as the clue id.
             ClueId = id,
             ClueNumber = original.Number,
             ThreadId = original.ThreadId,
@@ -78,7 +78,7 @@ internal sealed class ProposeDailyFine(CaseServices services, DailyReckoning rec
             CreatedAt = work.Now,
         };
         await reckoning.Write(work, original, daily, fine);
-        // It could not be filed before the first fine was decided.
+        // The filing clock starts no earlier than the first fine's decision, because the case could not be filed before it.
         await work.Clocks.Start(new("case", id, daily.Division), "case_filing", found > fine.OriginalOn ? found : fine.OriginalOn, null, null, work.Cancellation);
         daily.Acted(work.Now, await work.Clocks.Running(id, work.Cancellation));
         work.CreateCase(daily, "提请按日连续处罚立案");

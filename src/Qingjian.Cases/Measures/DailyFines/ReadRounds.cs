@@ -2,12 +2,12 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Measures.DailyFines;
 
-/// <summary>The orders to rectify of a case, round by round, and the daily fine that they give or gave.</summary>
+/// <summary>The orders to rectify of a case, round by round, and the daily fine that results or resulted from them.</summary>
 internal static class ReadRounds
 {
     /// <param name="Rounds">With the days that no daily case has charged yet.</param>
-    /// <param name="Working">The amount of these days line by line; the rounds alone while there is no first fine or no such day.</param>
-    /// <param name="Cases">The daily cases that follow on it.</param>
+    /// <param name="Working">The calculation for these days, line by line; only the rounds while there is no first fine or no chargeable day.</param>
+    /// <param name="Cases">The daily-fine cases that arose from this case.</param>
     internal sealed record Sheet(IReadOnlyList<OrderRound> Rounds, IReadOnlyList<string> Working, IReadOnlyList<ListDailyFines.Row> Cases);
 
     public static async Task<Outcome<Sheet>> Handle([ById<MattersDb>] Case caseFile, DailyReckoning reckoning, CancellationToken ct)

@@ -2,7 +2,8 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Measures.DailyFines;
 
-/// <summary>重新计罚: takes in further rounds, a changed first fine, or the proof that the discharge ended earlier (按日办法 arts 17, 19, 20).</summary>
+/// <summary>重新计罚: recalculates the fine to include further rounds, a changed first fine, or proof that the discharge ended earlier (按日办法 arts 17, 19,
+/// 20).</summary>
 internal sealed class RecountDailyFine(CaseServices services, DailyReckoning reckoning) : CaseAction<RecountDailyFine.Request>(services)
 {
     internal sealed record Request(

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Preservations;
 
-/// <summary>自动解除 (办法30 art 33): nothing was decided in time.</summary>
+/// <summary>自动解除 (办法30 art 33): the registration lapses because no decision was made in time.</summary>
 internal sealed class LapsePreservation(CaseServices services) : SubProcedureAction<Preservation, TimeUp>(services)
 {
     protected override async Task<Refusal?> Execute(Preservation procedure, TimeUp request, CaseWork work)

@@ -77,7 +77,7 @@ internal sealed class Preservation : Measure, IStateful<PreservationState>
         : Unserved > 0 ? "送达先行登记保存的文书"
         : null;
 
-    /// <summary>Refuses once its time is over, also before the house has noted that.</summary>
+    /// <summary>Refuses once the preservation's term is over, even before the system has recorded that.</summary>
     public async Task<Refusal?> Over(CaseWork work) =>
         await work.Clocks.Running(Id, Term, work.Cancellation) is { } clock && clock.DueOn < work.Today ? HasLapsed : null;
 

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Measures.Preservations;
 /// <summary>提请先行登记保存 (办法30 art 32): which evidence, and why it may be lost.</summary>
 internal sealed class ProposePreservation(CaseServices services) : CaseAction<ProposePreservation.Request>(services)
 {
-    /// <param name="Reason">Why it may be lost or hard to get later.</param>
+    /// <param name="Reason">Why the evidence may be lost or hard to obtain later.</param>
     /// <param name="Things">The list.</param>
     /// <param name="Version">Version of the case shown.</param>
     internal sealed record Request([FormField<Preservation>] string Reason, IReadOnlyList<HeldThing> Things, long Version) : IRequest, IHasReason;

@@ -5,7 +5,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Preservations;
 
-/// <summary>不予批准 (DOC09A): what was registered in an emergency is released with it (DOC10).</summary>
+/// <summary>不予批准 (DOC09A): evidence that was registered in an emergency is released at the same time (DOC10).</summary>
 [Issues("DOC09A", "DOC10")]
 internal sealed class RefusePreservation(CaseServices services) : SubProcedureAction<Preservation, Ticked>(services)
 {

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Seizures;
 
-/// <summary>公告领回 (DOC33N, 查封办法 art 21): where the party cannot be told to fetch what was taken away.</summary>
+/// <summary>公告领回 (DOC33N, 查封办法 art 21): a public notice, used if the party cannot be notified to collect the impounded items.</summary>
 [Issues("DOC33N")]
 internal sealed class AnnounceClaim(CaseServices services) : SubProcedureAction<Seizure, AnnounceClaim.Request>(services)
 {

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Seizures;
 
-/// <summary>公告期满 (查封办法 art 21): nobody came; losses fall on the party.</summary>
+/// <summary>公告期满 (查封办法 art 21): nobody collected the items, so the party bears any loss.</summary>
 internal sealed class EndClaimNotice(CaseServices services) : SubProcedureAction<Seizure, TimeUp>(services)
 {
     protected override async Task<Refusal?> Execute(Seizure procedure, TimeUp request, CaseWork work)

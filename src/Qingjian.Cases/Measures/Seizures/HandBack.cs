@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Seizures;
 
-/// <summary>登记领回 (强制法 art 28): who fetched the things, and when.</summary>
+/// <summary>登记领回 (强制法 art 28): who fetched the items, and when.</summary>
 internal sealed class HandBack(CaseServices services) : SubProcedureAction<Seizure, HandBack.Request>(services)
 {
     internal sealed record Request([FormField("领回日期")] DateOnly On, [FormField("领取人", MaxLength = 50)] string Receiver, long Version) : IRequest;

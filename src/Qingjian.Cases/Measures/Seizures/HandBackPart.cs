@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Seizures;
 
-/// <summary>登记部分领回 (强制法 art 28): what was released in part and served goes back, while the rest is held.</summary>
+/// <summary>登记部分领回 (强制法 art 28): returns the items of partial releases that have been served, while the other items stay seized.</summary>
 internal sealed class HandBackPart(CaseServices services) : SubProcedureAction<Seizure, HandBack.Request>(services)
 {
     protected override Task<bool> IsOffered(Seizure procedure, CaseWork work) => Task.FromResult(procedure.Unreturned().Count > 0);

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Seizures;
 
-/// <summary>期限届满 (强制法 art 28): nothing is left but the release. The clock runs on, and so tells how late that came.</summary>
+/// <summary>期限届满 (强制法 art 28): the items must now be released. The clock keeps running, and so shows how late the release came.</summary>
 internal sealed class OverrunSeizure(CaseServices services) : SubProcedureAction<Seizure, TimeUp>(services)
 {
     protected override Task<Refusal?> Execute(Seizure procedure, TimeUp request, CaseWork work)

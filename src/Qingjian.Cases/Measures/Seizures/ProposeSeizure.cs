@@ -3,14 +3,14 @@ using Qingjian.Cases.Ordinary.Papers;
 
 namespace Qingjian.Cases.Measures.Seizures;
 
-/// <summary>提请查封扣押 (查封办法 art 4, 强制法 art 23): on a ground of today's law, only what belongs to the act, and nothing twice.</summary>
+/// <summary>提请查封扣押 (查封办法 art 4, 强制法 art 23): requires a ground in today's law, covers only items related to the act, and never seizes an item twice.</summary>
 internal sealed class ProposeSeizure(CaseServices services, MeasureLaw law) : CaseAction<ProposeSeizure.Request>(services)
 {
     /// <param name="Kind">查封 or 扣押.</param>
     /// <param name="GroundId">A ground of <c>law/measures</c>.</param>
-    /// <param name="Reason">The facts that meet it.</param>
+    /// <param name="Reason">The facts that satisfy the ground.</param>
     /// <param name="Things">The list.</param>
-    /// <param name="Related">Every thing belongs to the unlawful act.</param>
+    /// <param name="Related">Every item is related to the unlawful act.</param>
     /// <param name="NotSeizedElsewhere">No other organ of the state has seized any of it.</param>
     /// <param name="Version">Version of the case shown.</param>
     internal sealed record Request(

@@ -7,18 +7,16 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Seizures;
 
-/// <summary>
-/// 不予实施 (DOC29). A seizure that the law demands is left out only on a ground of 查封办法 art 6, because its own ground does not hold, or because
-/// it would be a second one. What was seized in an emergency is released at once (art 13).
-/// </summary>
+/// <summary>不予实施 (DOC29). A mandatory seizure may be omitted only on a ground of 查封办法 art 6, because its own ground is unfounded, or because the items would be
+/// seized twice. Items seized in an emergency are released at once (art 13).</summary>
 [Issues("DOC29", "DOC33")]
 internal sealed class RefuseSeizure(CaseServices services, MeasureLaw law) : SubProcedureAction<Seizure, RefuseSeizure.Request>(services)
 {
     /// <param name="Reason">Why.</param>
     /// <param name="Version">Version shown.</param>
-    /// <param name="ExemptionId">A ground of <c>law/measures</c> for leaving it out.</param>
+    /// <param name="ExemptionId">A ground of <c>law/measures</c> for omitting the seizure.</param>
     /// <param name="Unfounded">The ground that the officers named does not hold.</param>
-    /// <param name="Items">The ticks.</param>
+    /// <param name="Items">The ticked review items.</param>
     internal sealed record Request(
         [FormField("理由", MaxLength = 2000)] string Reason,
         long Version,

@@ -4,11 +4,11 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Seizures;
 
-/// <summary>部分解除 (DOC33R, 强制法 art 28): the head sets some things free; the rest stays held for the term that runs.</summary>
+/// <summary>部分解除 (DOC33R, 强制法 art 28): the head releases some items; the rest stay held for the current term.</summary>
 [Issues("DOC33R")]
 internal sealed class ReleasePart(CaseServices services) : SubProcedureAction<Seizure, ReleasePart.Request>(services)
 {
-    /// <param name="Line">Place in the list of what is held, from 1.</param>
+    /// <param name="Line">Position in the list of items still held, starting at 1.</param>
     /// <param name="Amount">How much of it, in the unit of its quantity; null for all.</param>
     internal sealed record Part(int Line, decimal? Amount = null);
 
@@ -29,7 +29,7 @@ internal sealed class ReleasePart(CaseServices services) : SubProcedureAction<Se
         var paper = await procedure.Issued(work.Issue("DOC33R", head => SeizurePapers.PartRelease(work, procedure, request, lists.Freed, lists.Left, head)));
         procedure.Releases = [.. procedure.Releases, new(paper.Id, paper.Number!, work.Today, lists.Freed, lists.Left)];
         await work.StartClock(Seizure.Service, work.Today, paper);
-        // An application that the officers have checked is answered with it; one that they have not goes on.
+        // The partial release answers an application that the officers have checked. An unchecked application stays open.
         if (procedure.Report is not null)
         {
             (procedure.Application, procedure.Report) = (null, null);

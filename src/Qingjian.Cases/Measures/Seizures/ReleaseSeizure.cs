@@ -41,7 +41,7 @@ internal sealed class ReleaseSeizure(CaseServices services) : SubProcedureAction
         return null;
     }
 
-    /// <summary>What was found, and what follows from it for the things that are set free.</summary>
+    /// <summary>Describes the finding and its consequence for the released items.</summary>
     public static string Why(Seizure procedure, ReleaseGround ground, string reason, string things) =>
         $"经审查：{Passages.Ended(reason)}我局认为，"
         + ground switch
@@ -67,12 +67,12 @@ internal sealed class ReleaseSeizure(CaseServices services) : SubProcedureAction
             _ => "第5项",
         };
 
-    /// <summary>Issues the release: all that ran ends, and its service begins.</summary>
+    /// <summary>Issues the release, ends the running clocks and starts the clock for serving it.</summary>
     public static async Task Lift(Seizure procedure, CaseWork work, string why, string article)
     {
         (procedure.EndedOn, procedure.Application, procedure.Report) = (work.Today, null, null);
         var paper = await procedure.Issued(work.Issue("DOC33", head => SeizurePapers.Release(work.Case, procedure, why, article, head)));
-        // The release of a part is still to be served.
+        // A service clock keeps running, because a partial release must still be served.
         foreach (var clock in (await work.Clocks.Running(procedure.Id, work.Cancellation)).Where(clock => clock.Key != Seizure.Service))
             clock.End(work.Today, "已解除", work.Now);
         await work.StartClock(Seizure.Service, work.Today, paper);

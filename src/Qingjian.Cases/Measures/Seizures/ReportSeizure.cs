@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Seizures;
 
-/// <summary>报请决定: the officers say what they found, also on an application, and lay it before the head.</summary>
+/// <summary>报请决定: the officers report their findings, including those on an application for release, to the head for a decision.</summary>
 internal sealed class ReportSeizure(CaseServices services) : SubProcedureAction<Seizure, ReasonRequest>(services)
 {
     protected override Task<bool> IsOffered(Seizure procedure, CaseWork work) => Task.FromResult(procedure.Report is null);

@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Measures.Seizures;
 
-/// <summary>Its term was over only by a slip in the day on which it began.</summary>
+/// <summary>Resumes a seizure whose term was over only because its first day was entered wrongly.</summary>
 internal sealed class ResumeSeizure : EntityAction<Seizure, EmptyRequest>
 {
     public override Task<Refusal?> Execute(Seizure entity, EmptyRequest request, UnitOfWork work)

@@ -5,14 +5,14 @@ namespace Qingjian.Cases.Measures.Seizures;
 /// <summary>Nothing is seized twice (强制法 art 23).</summary>
 internal static class SecondSeizure
 {
-    /// <summary>Refuses a thing of this party that is held now, in whatever case and by whatever bureau of the house.</summary>
+    /// <summary>Refuses an item of this party that is held now, in any case and by any bureau of the installation.</summary>
     public static Task<Refusal?> OfHeld(CaseWork work, IReadOnlyList<HeldThing> things) =>
         Among(work.Db.Set<Seizure>().IgnoreQueryFilters().Where(one => one.InEffectAt != null && one.EndedOn == null), work, things);
 
-    /// <summary>Refuses also a thing whose seizure is approved. That is not public yet, so only seizures that the caller may see count.</summary>
-    /// <param name="work">The act.</param>
+    /// <summary>Also refuses an item whose seizure is approved. An approval is not public yet, so only seizures that the caller may see count.</summary>
+    /// <param name="work">The current action.</param>
     /// <param name="things">What is to be seized.</param>
-    /// <param name="ownId">The seizure that is asked about, once there is one.</param>
+    /// <param name="ownId">Id of the seizure being checked, if it already exists.</param>
     public static async Task<Refusal?> OfHeldOrApproved(CaseWork work, IReadOnlyList<HeldThing> things, string ownId = "") =>
         await OfHeld(work, things) ?? await Among(work.Db.Set<Seizure>().Where(one => one.State == SeizureState.Approved && one.Id != ownId), work, things);
 

@@ -3,20 +3,20 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Seizures;
 
-/// <summary>实施 (DOC30, DOC31; 强制法 arts 18, 19, 24): by two officers, with a seal on each thing, before the party or a witness.</summary>
+/// <summary>实施 (DOC30, DOC31; 强制法 arts 18, 19, 24): by two officers, with a seal on each item, before the party or a witness.</summary>
 [Issues("DOC30", "DOC31")]
 internal sealed class Seize(CaseServices services, MeasureLaw law) : SubProcedureAction<Seizure, Seize.Request>(services)
 {
     private const int MaxWords = 4000;
 
     /// <param name="At">When it began on the spot.</param>
-    /// <param name="Until">When it was done.</param>
-    /// <param name="Seals">Number of the seal on each thing, in the order of the list.</param>
+    /// <param name="Until">When it was completed.</param>
+    /// <param name="Seals">Number of the seal on each item, in the order of the list.</param>
     /// <param name="Presence">Whether the party signed.</param>
-    /// <param name="RightsTold">Certificates were shown; reason, basis, rights and remedies were told.</param>
-    /// <param name="HaltsDischarge">The discharge has ended by it.</param>
+    /// <param name="RightsTold">The officers showed their certificates and explained the reason, basis, rights and remedies.</param>
+    /// <param name="HaltsDischarge">Whether the seizure stopped the discharge.</param>
     /// <param name="Version">Version shown.</param>
-    /// <param name="Attendee">Who stood for the party.</param>
+    /// <param name="Attendee">Who attended for the party.</param>
     /// <param name="Witness">见证人.</param>
     /// <param name="Statement">What the party said.</param>
     /// <param name="Urgency">Why it could not wait for the approval.</param>

@@ -54,14 +54,14 @@ internal enum SeizureKind
     Impounding,
 }
 
-/// <summary>Days of testing that the party is told in writing (强制法 art 25).</summary>
+/// <summary>A testing period of which the party is notified in writing (强制法 art 25).</summary>
 /// <param name="PaperId">The notice.</param>
 /// <param name="From">First Beijing day.</param>
 /// <param name="To">Last Beijing day.</param>
-/// <param name="Excluded">The notice was served in time, so the days do not count.</param>
+/// <param name="Excluded">The notice was served in time, so the days do not count towards the term.</param>
 internal sealed record TestDays(string PaperId, DateOnly From, DateOnly To, bool Excluded);
 
-/// <summary>Some things were released while the seizure went on (强制法 art 28).</summary>
+/// <summary>Some items were released while the seizure went on (强制法 art 28).</summary>
 /// <param name="PaperId">The decision.</param>
 /// <param name="Number">Its number.</param>
 /// <param name="On">Its Beijing day.</param>
@@ -72,7 +72,7 @@ internal sealed record PartRelease(string PaperId, string Number, DateOnly On, I
     /// <summary>Beijing day on which the party got the decision.</summary>
     public DateOnly? ServedOn { get; init; }
 
-    /// <summary>Beijing day on which it got back what had been taken away.</summary>
+    /// <summary>Beijing day on which the party got the impounded items back.</summary>
     public DateOnly? ReturnedOn { get; init; }
 }
 
@@ -86,13 +86,13 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
         Service = "seizure_release_serve",
         Claim = "seizure_claim";
 
-    /// <summary>The states in which the things are held.</summary>
+    /// <summary>The states in which the items are held.</summary>
     public static readonly SeizureState[] Holding = [SeizureState.Unapproved, SeizureState.Seized, SeizureState.Overdue];
 
     public SeizureState State { get; set; }
     public SeizureKind Kind { get; init; }
 
-    /// <summary>The law demands it, and does not only allow it.</summary>
+    /// <summary>Whether the seizure is mandatory rather than discretionary.</summary>
     public bool Required { get; init; }
 
     [FormField("理由", MaxLength = 2000)]
@@ -105,14 +105,14 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
     public List<PartRelease> Releases { get; set; } = [];
     public DateTimeOffset? ApprovedAt { get; set; }
 
-    /// <summary>Beijing day from which its end is urged.</summary>
+    /// <summary>Beijing day from which reminders of the approaching end are shown.</summary>
     public DateOnly? WarnOn { get; set; }
     public List<TestDays> Tests { get; set; } = [];
 
     /// <summary>The party's application for release while it is not answered.</summary>
     public string? Application { get; set; }
 
-    /// <summary>What the officers found and ask the head to decide, until he has.</summary>
+    /// <summary>The officers' report to the head; cleared once the head has decided.</summary>
     public string? Report { get; set; }
 
     /// <summary>Stored files that came with an application or a broken seal.</summary>
@@ -150,16 +150,16 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
             _ => Unserved > 0 ? "送达查封扣押的文书（查封扣押办法第二十一条）" : null,
         };
 
-    /// <summary>What no release of a part has set free.</summary>
+    /// <summary>The items that no partial release has freed.</summary>
     public IReadOnlyList<HeldThing> Left() => Releases is [.., var last] ? last.Left : Things;
 
-    /// <summary>What is held today.</summary>
+    /// <summary>The items that are currently held.</summary>
     public IReadOnlyList<HeldThing> Held() => InEffectAt is not null && EndedOn is null ? Left() : [];
 
-    /// <summary>Releases of parts whose things were taken away and are not back.</summary>
+    /// <summary>Partial releases whose items were taken away and have not been returned.</summary>
     public List<PartRelease> Unreturned() => Kind == SeizureKind.Impounding ? Releases.FindAll(part => part.ReturnedOn is null) : [];
 
-    /// <summary>The things of these releases went back on a Beijing day.</summary>
+    /// <summary>Records that the items of these releases were returned on a Beijing day.</summary>
     public void Returned(List<PartRelease> parts, DateOnly on) =>
         Releases = Releases.ConvertAll(part => parts.Contains(part) ? part with { ReturnedOn = on } : part);
 
@@ -167,13 +167,13 @@ internal sealed class Seizure : Restraint, IStateful<SeizureState>, IHoldsFiles
 
     public IEnumerable<string> Files() => FileIds;
 
-    /// <summary>Refuses once its term is over, also before the house has noted that.</summary>
+    /// <summary>Refuses once the seizure's term is over, even before the system has recorded that.</summary>
     public Refusal? Over(DateOnly today) => EndsOn < today ? MustRelease() : null;
 
     public Refusal MustRelease() =>
         Refusal.Of("seizure-overdue", $"{Word}期限已经届满，不能再延长、扣除或者维持，应当立即解除（行政强制法第二十五条、第二十八条）。");
 
-    /// <summary>Takes its last day from its clock.</summary>
+    /// <summary>Copies the last day of the term from its clock, and updates the reminder day.</summary>
     public async Task Follow(CaseWork work, MeasureLaw law)
     {
         EndsOn = (await work.Clocks.Running(Id, Term, work.Cancellation))!.DueOn;

@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Measures.Seizures;
 
-/// <summary>What the head of the agency reads before he opens a seizure to decide on it.</summary>
+/// <summary>The summary that the head of the agency reads before opening a seizure to decide on it.</summary>
 internal sealed class SeizureBriefs(MattersDb db) : IBriefs
 {
     private const int MaxNamed = 3;

@@ -150,7 +150,7 @@ internal static class SeizurePapers
             .. MeasureText.List($"{procedure.Word}清单", procedure.Left()),
         ];
 
-    /// <summary>What was released in part, and what that left; empty where nothing was.</summary>
+    /// <summary>Describes the partial releases and the items that remain; empty if there was no partial release.</summary>
     public static string Parts(Seizure procedure) =>
         procedure.Releases.Count == 0
             ? ""

@@ -3,14 +3,15 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Seizures;
 
-/// <summary>A paper of a seizure reached the party: told days of testing leave the term, a release takes its course.</summary>
+/// <summary>A paper of a seizure has reached the party: a notified testing period is excluded from the term, and a release moves on to its next
+/// state.</summary>
 internal sealed class SeizureServed(CaseServices services, MeasureLaw law) : SubProcedureAction<Seizure, PaperServed>(services)
 {
     protected override async Task<Refusal?> Execute(Seizure procedure, PaperServed request, CaseWork work)
     {
         procedure.Served(request.Paper);
         work.AddHistory($"《{request.Paper.Title}》已送达");
-        // Each release has its own time to be served.
+        // Each release has its own service deadline.
         (await work.Clocks.Running(procedure.Id, work.Cancellation))
             .FirstOrDefault(clock => clock.Key == Seizure.Service && clock.PaperId == request.Paper.Id)
             ?.End(request.On, "已送达", work.Now);
@@ -19,7 +20,7 @@ internal sealed class SeizureServed(CaseServices services, MeasureLaw law) : Sub
             procedure.State = procedure.Kind == SeizureKind.Impounding ? SeizureState.ToReturn : SeizureState.Ended;
         if (procedure.Tests.Find(each => each.PaperId == request.Paper.Id) is not { } test)
             return null;
-        // A term that is over does not come back.
+        // A notice served after the term has ended does not revive the term.
         if (procedure.State != SeizureState.Seized || request.On > procedure.EndsOn)
         {
             work.AddHistory("检测期间告知书在期满或者解除后送达，不扣除期限（行政强制法第二十五条）");

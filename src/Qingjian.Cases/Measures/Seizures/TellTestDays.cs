@@ -3,7 +3,8 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Measures.Seizures;
 
-/// <summary>告知检测期间 (DOC32T, 强制法 art 25): definite days, which leave the term once the party has them in writing.</summary>
+/// <summary>告知检测期间 (DOC32T, 强制法 art 25): notifies the party of a definite testing period, which is excluded from the term once the written notice is
+/// served.</summary>
 [Issues("DOC32T")]
 internal sealed class TellTestDays(CaseServices services) : SubProcedureAction<Seizure, TellTestDays.Request>(services)
 {

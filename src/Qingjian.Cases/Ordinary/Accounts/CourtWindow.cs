@@ -7,13 +7,14 @@ internal sealed class CourtWindow(Rulebook book)
 {
     public const string Key = "court_enforcement";
 
-    /// <summary>Days before its end from which it is urged: a demand and its wait must still fit in. The house's own setting.</summary>
+    /// <summary>How many days before the end of the time to apply to the court the reminder begins: a demand and its waiting period must still fit in. A
+    /// default of this program.</summary>
     public const int WarnedDays = 60;
 
     /// <summary>The review or suit that runs now, or null.</summary>
     public static Contest? Running(Case caseFile) => caseFile.Execution?.Contests.FirstOrDefault(each => each.Until is null);
 
-    /// <summary>Last day on which the decision can be contested, or the earliest that may be; null before its service.</summary>
+    /// <summary>The last day on which the decision can be contested, or the earliest possible such day; null before the decision is served.</summary>
     public static DateOnly? ContestedUntil(Case caseFile, IReadOnlyList<DeadlineInstance> all)
     {
         var contests = caseFile.Execution?.Contests ?? [];
@@ -31,11 +32,11 @@ internal sealed class CourtWindow(Rulebook book)
     public static DateOnly? DeferredUntil(Case caseFile, IReadOnlyList<DeadlineInstance> all) =>
         caseFile.Execution?.Deferral?.Plan is [.., var last] ? all.Single(clock => clock.Id == last.ClockId).DueOn ?? last.On : null;
 
-    /// <summary>What a review body changed, it enforces itself (行政复议法 art 78).</summary>
+    /// <summary>A review body that changed the decision enforces it itself (行政复议法 art 78).</summary>
     public static bool OfReviewBody(Case caseFile) => caseFile.Undone is [.., { How: UndoneHow.Changed, By: UndoneBy.ReviewBody }];
 
-    /// <summary>Starts, moves or ends the clock as the case stands now.</summary>
-    /// <param name="work">The act.</param>
+    /// <summary>Starts, moves or ends the clock to match the current state of the case.</summary>
+    /// <param name="work">The current action.</param>
     /// <param name="all">Clocks of the case.</param>
     /// <param name="owed">Something is still to be paid.</param>
     public void Keep(CaseWork work, IReadOnlyList<DeadlineInstance> all, bool owed)
@@ -68,7 +69,7 @@ internal sealed class CourtWindow(Rulebook book)
         }
     }
 
-    /// <summary>A clock of the case beside others of its key, whose start may lie ahead.</summary>
+    /// <summary>Opens a clock of the case, even if others with the same key exist. Its start may be in the future.</summary>
     public DeadlineInstance Open(CaseWork work, string key, string name, DateOnly start, List<GrantedExtension> extensions)
     {
         var clock = new DeadlineInstance

@@ -7,9 +7,9 @@ namespace Qingjian.Cases.Ordinary.Accounts;
 /// <param name="Fine">Fine of the decision.</param>
 /// <param name="Principal">Fine not yet paid.</param>
 /// <param name="LateFee">Late fee not yet paid.</param>
-/// <param name="DueOn">Last day of payment, with instalments that of the first that is open; null while the calendar does not reach.</param>
-/// <param name="OverdueDays">Days counted for the fee; with instalments, of the one that was late longest.</param>
-/// <param name="Working">Lines behind 依据.</param>
+/// <param name="DueOn">Last day for payment; with instalments, that of the first unpaid instalment. Null if the calendar does not cover the day.</param>
+/// <param name="OverdueDays">Days counted for the late fee; with instalments, those of the instalment that was overdue longest.</param>
+/// <param name="Working">The calculation lines shown under 依据.</param>
 internal sealed record Debt(Money Fine, Money Principal, Money LateFee, DateOnly? DueOn, int OverdueDays, IReadOnlyList<string> Working)
 {
     /// <summary>Confiscated gains not yet paid.</summary>
@@ -58,22 +58,22 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
         };
     }
 
-    /// <summary>The account of the decision that stands; null where it imposes no money yet.</summary>
+    /// <summary>The account of the decision in force; null if it imposes no payment yet.</summary>
     public async Task<FineAccount?> Account(Case caseFile, CancellationToken ct) => OwedFrom(caseFile) is null ? null : AccountOf(caseFile, await ClocksOf(caseFile, ct));
 
-    /// <summary>All money of a case, that of earlier decisions too.</summary>
+    /// <summary>All accounts and refunds of a case, including those of earlier decisions.</summary>
     public async Task<FineBook> Book(Case caseFile, CancellationToken ct) => BookOf(caseFile, await ClocksOf(caseFile, ct));
 
-    /// <summary>The same from clocks at hand.</summary>
+    /// <summary>Builds the fine book of a case from clocks that are already loaded.</summary>
     public FineBook BookOf(Case caseFile, IReadOnlyList<DeadlineInstance> all) =>
         new([.. caseFile.Undone.Select(each => each.Account).Append(AccountOf(caseFile, all)).OfType<FineAccount>()], caseFile.Refunds);
 
     /// <summary>The decision was received on a Beijing day: the fine falls due, and review or suit may be sought.</summary>
-    /// <param name="work">The act.</param>
+    /// <param name="work">The current action.</param>
     /// <param name="received">Day of receipt.</param>
     /// <param name="paperId">The paper that was received.</param>
-    /// <param name="printedOn">Its day, whose limits count.</param>
-    /// <param name="contestable">The times for review and suit begin with it.</param>
+    /// <param name="printedOn">The paper's date, which decides the time limits that apply.</param>
+    /// <param name="contestable">Whether the periods for review and suit start with this service.</param>
     public async Task Served(CaseWork work, DateOnly received, string paperId, DateOnly printedOn, bool contestable = true)
     {
         var caseFile = work.Case;
@@ -85,7 +85,7 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
         await Settle(work);
     }
 
-    /// <summary>After an act that bears on money: what is paid stops its clock, the time to ask the court follows, and so does the ledger.</summary>
+    /// <summary>After an action that affects money: ends the deadlines of what is paid, then updates the time to apply to the court and the ledger.</summary>
     public async Task Settle(CaseWork work)
     {
         var (caseFile, all) = (work.Case, await ClocksOf(work.Case, work.Cancellation));
@@ -106,11 +106,11 @@ internal sealed class Debts(MattersDb db, Clocks clocks, CourtWindow window, IFi
 
     public static Debtor DebtorOf(Case caseFile, long version) => new(caseFile.Id, caseFile.OnTheSpot, caseFile.Division, caseFile.EnterpriseId, caseFile.Party.Name, version);
 
-    /// <summary>The time to pay that the decision that stands gave; null before its service.</summary>
+    /// <summary>The payment clock of the decision in force; null before that decision is served.</summary>
     public static DeadlineInstance? PayClock(Case caseFile, IReadOnlyList<DeadlineInstance> all) =>
         all.LastOrDefault(clock => clock.Key == "pay_fine" && clock.PaperId == caseFile.Decision?.PaperId);
 
-    // What a changed decision leaves is owed without a gap, though its new time to pay begins with the service of the change.
+    // The amount that remains after a decision is changed is owed without interruption, although the new payment period starts only when the change is served.
     private static DateOnly? OwedFrom(Case caseFile) =>
         caseFile.Decision is not { } decision || decision.Penalty is { Fine: null, Confiscated: null } ? null
         : caseFile.Undone.LastOrDefault(each => each.Account is not null)?.Account is { Remains.Yuan: > 0 } changed ? changed.EndedOn

@@ -9,7 +9,7 @@ namespace Qingjian.Cases.Ordinary.Accounts;
 /// <param name="FileIds">Application and proof of hardship.</param>
 internal sealed record Deferral(DateOnly AppliedOn, string Hardship, string Wish, IReadOnlyList<string> FileIds)
 {
-    /// <summary>The approved payments, earliest first; none where it was refused or is not answered.</summary>
+    /// <summary>The approved instalments, earliest first; empty if the application was refused or is not yet answered.</summary>
     public IReadOnlyList<Instalment> Plan { get; init; } = [];
 
     public DateOnly? AnsweredOn { get; init; }
@@ -18,11 +18,11 @@ internal sealed record Deferral(DateOnly AppliedOn, string Hardship, string Wish
 
 /// <param name="Amount">What is to be paid.</param>
 /// <param name="On">The day that the notice names.</param>
-/// <param name="ClockId">Its clock, which knows the shifted day.</param>
+/// <param name="ClockId">The instalment's clock, which holds the due day after any shift to a workday.</param>
 internal sealed record Instalment(Money Amount, DateOnly On, string ClockId);
 
 /// <summary>A review or suit, as far as execution depends on it.</summary>
-/// <param name="TrackId">Its side track.</param>
+/// <param name="TrackId">Id of the contest's sub-procedure.</param>
 /// <param name="Word">行政复议 or 行政诉讼.</param>
 /// <param name="From">Beijing day of the application.</param>
 internal sealed record Contest(string TrackId, string Word, DateOnly From)
@@ -36,17 +36,17 @@ internal sealed record Contest(string TrackId, string Word, DateOnly From)
     /// <summary>Last day on which its outcome can be contested; null where it ended without one.</summary>
     public DateOnly? FinalOn { get; init; }
 
-    /// <summary>Who decided what, with the number of his paper; null while it runs, and where an older build ended it.</summary>
+    /// <summary>Who decided what, with the number of their paper; null while the contest runs, or if an older build ended it.</summary>
     public string? Result { get; init; }
 }
 
-/// <summary>What the party said to the demand, and what the agency found of it (强制法 art 36).</summary>
+/// <summary>The party's response to the payment demand, and the agency's finding on it (强制法 art 36).</summary>
 /// <param name="On">Beijing day on which it came in.</param>
 /// <param name="Text">Its facts and reasons.</param>
 /// <param name="FileIds">What it handed in.</param>
 internal sealed record Objection(DateOnly On, string Text, IReadOnlyList<string> FileIds)
 {
-    /// <summary>Null until it is looked into.</summary>
+    /// <summary>Null until the objection has been examined.</summary>
     public DateOnly? AnsweredOn { get; init; }
     public bool Accepted { get; init; }
     public string? Answer { get; init; }
@@ -66,7 +66,7 @@ internal enum RulingResult
     [Label("不予执行")]
     Refused,
 
-    /// <summary>Nothing can be found for now; the debt stays.</summary>
+    /// <summary>No assets can be found for now; the debt remains.</summary>
     [Label("终结本次执行程序")]
     Resting,
 
@@ -78,12 +78,12 @@ internal enum RulingResult
 internal sealed record Refund(DateOnly On, Money Amount, string VoucherNo, string ByName);
 
 /// <summary>A decision that no longer stands as it was made (处罚法 art 48).</summary>
-/// <param name="On">Beijing day from which that holds.</param>
+/// <param name="On">Beijing day on which the change takes effect.</param>
 /// <param name="How">What became of it.</param>
-/// <param name="By">Which kind of body said so.</param>
+/// <param name="By">The kind of body that decided the change.</param>
 /// <param name="ByName">Its name.</param>
 /// <param name="Ground">The kind of fault.</param>
-/// <param name="Number">Number of the paper that says so.</param>
+/// <param name="Number">Number of the paper that orders the change.</param>
 /// <param name="Reason">The fault in words.</param>
 /// <param name="Decision">The decision as it stood.</param>
 internal sealed record UndoneDecision(
@@ -97,28 +97,29 @@ internal sealed record UndoneDecision(
     Decision Decision
 )
 {
-    /// <summary>Its money as it was left; null where it imposed none, or stays in force.</summary>
+    /// <summary>The decision's account as it was when undone; null if the decision imposed no payment or stays in force.</summary>
     public FineAccount? Account { get; init; }
 
-    /// <summary>Beijing day on which the case was closed under it; null where it was not.</summary>
+    /// <summary>Beijing day on which the case was closed under this decision; null if it was not closed.</summary>
     public DateOnly? ClosedOn { get; init; }
 
-    /// <summary>How the case was archived under it; null where it was not. What follows is closed and archived by itself.</summary>
+    /// <summary>How the case was archived under this decision; null if it was not. Later proceedings are closed and archived separately.</summary>
     public Archived? Archived { get; init; }
 
     /// <summary>The agency's own paper about it; null where it made none.</summary>
     public string? PaperId { get; init; }
 
-    /// <summary>The facts, the number of pieces of evidence and the key of the basis on which it rested.</summary>
+    /// <summary>The facts on which the decision was based. The next two properties hold its number of pieces of evidence and the key of its legal
+    /// basis.</summary>
     public string Facts { get; init; } = "";
     public int Pieces { get; init; }
     public string? BasisKey { get; init; }
 
-    /// <summary>Null where it cannot be taken back, and where an older build entered it.</summary>
+    /// <summary>The state of the case beforehand; null if the outcome cannot be reverted, or if an older build entered it.</summary>
     public CaseBeforeOutcome? Before { get; init; }
 }
 
-/// <summary>How a case stood before it followed a review or suit, so that a result that was entered wrongly can be taken back.</summary>
+/// <summary>The state of a case before the outcome of a review or suit was applied, so that a wrongly entered outcome can be reverted.</summary>
 /// <param name="TrackId">The review or suit.</param>
 /// <param name="Refunds">How many refunds it had.</param>
 /// <param name="ClockIds">Its running clocks.</param>
@@ -141,7 +142,7 @@ internal enum UndoneHow
     [Label("撤销")]
     Revoked,
 
-    /// <summary>It stays in force.</summary>
+    /// <summary>The decision is declared unlawful but stays in force.</summary>
     [Label("确认违法")]
     HeldUnlawful,
 

@@ -8,7 +8,7 @@ namespace Qingjian.Cases.Ordinary.Accounts;
 /// <param name="On">Last Beijing day of payment, shifted where it was no workday; null while it is not known.</param>
 internal sealed record FineDue(Money Amount, DateOnly? On);
 
-/// <summary>How a fine or an instalment stands on a day.</summary>
+/// <summary>The state of a fine or an instalment on a day.</summary>
 /// <param name="Amount">What is to be paid.</param>
 /// <param name="DueOn">Last day of payment; null while it is not known.</param>
 /// <param name="Paid">What was paid of it.</param>
@@ -26,7 +26,7 @@ internal sealed record Unpaid(Money Principal, Money Confiscated, Money LateFee)
 /// <param name="Number">Number of the decision.</param>
 /// <param name="From">Beijing day from which it is owed.</param>
 /// <param name="Dues">The fine, whole or in instalments, earliest first; a payment goes to the earliest that is open.</param>
-/// <param name="Confiscated">Unlawful gains to be paid in; they bear no late fee.</param>
+/// <param name="Confiscated">Unlawful gains to be paid in; no late fee accrues on them.</param>
 /// <param name="PercentPerDay">Rate of the late fee.</param>
 /// <param name="Payments">In any order.</param>
 internal sealed record FineAccount(
@@ -41,7 +41,7 @@ internal sealed record FineAccount(
     /// <summary>Last day to pay the confiscated gains; null while it is not known.</summary>
     public DateOnly? ConfiscatedBy { get; init; }
 
-    /// <summary>Days of review and suit, which bear no late fee.</summary>
+    /// <summary>The periods of review and suit, during which no late fee accrues.</summary>
     public IReadOnlyList<AppealPeriod> Appeals { get; init; } = [];
 
     /// <summary>From this day a court's ruling waives the late fee that is not paid.</summary>
@@ -53,7 +53,7 @@ internal sealed record FineAccount(
     /// <summary>From this day the decision is revoked or changed.</summary>
     public DateOnly? EndedOn { get; init; }
 
-    /// <summary>What a changed decision still imposes; it goes on in its own account.</summary>
+    /// <summary>The amount that a changed decision still imposes, which continues in a separate account.</summary>
     public Money Remains { get; init; }
 
     /// <summary>Fine and confiscation.</summary>
@@ -92,7 +92,7 @@ internal sealed record FineAccount(
             : left;
     }
 
-    /// <summary>For each instalment that is open at the end of a day: what settles it and those before it, with their late fee.</summary>
+    /// <summary>For each instalment unpaid at the end of a day: the amount that settles it and all earlier instalments, with their late fee.</summary>
     public IReadOnlyList<Unpaid> UpToEach(DateOnly day)
     {
         var (open, fee) = (Parts(day).Where(part => part.PaidOn is null).ToList(), Left(day).LateFee);
@@ -109,7 +109,7 @@ internal sealed record FineAccount(
         ];
     }
 
-    /// <summary>Last day of what is to be paid first at the end of a day; null while it is not known.</summary>
+    /// <summary>The due day of the earliest amount still unpaid at the end of a day; null while it is not known.</summary>
     public DateOnly? NextDue(DateOnly day)
     {
         var parts = Parts(day);
@@ -117,7 +117,7 @@ internal sealed record FineAccount(
         return new[] { late?.DueOn, parts.FirstOrDefault(part => part.PaidOn is null)?.DueOn, Left(day).Confiscated > Money.Zero ? ConfiscatedBy : null }.Min();
     }
 
-    /// <summary>How it stands at the end of a day.</summary>
+    /// <summary>The balance at the end of a day.</summary>
     public FineBalance On(DateOnly day)
     {
         if (day < From)
@@ -140,7 +140,7 @@ internal sealed record FineAccount(
         };
     }
 
-    /// <summary>The days on which something else happens than that the late fee grows as it did the day before, apart from its cap.</summary>
+    /// <summary>The days on which the account changes other than by the steady growth of the late fee. Reaching the fee's cap is not listed.</summary>
     public IEnumerable<DateOnly> Events() =>
         new[] { From, FeeWrittenOffOn, WrittenOffOn, EndedOn }
             .Concat(Dues.Select(due => due.On?.AddDays(1)))
@@ -161,7 +161,7 @@ internal sealed record FineAccount(
     private Unpaid Unsettled(DateOnly day, decimal exactFee)
     {
         var payments = Payments.Where(each => each.On <= day).OrderBy(each => each.On).ToList();
-        // A review that became known later may show that more late fee was paid than had arisen: that is given back, not kept for later days.
+        // A review that became known later may show that more late fee was paid than had accrued. The excess is refunded, not credited to later days.
         var fee = payments
             .Where(each => each.LateFee > Money.Zero)
             .Aggregate(Money.Zero, (kept, each) => Money.Min(kept + each.LateFee, Money.Round(ExactFee(each.On))));

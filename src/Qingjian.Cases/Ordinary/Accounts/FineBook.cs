@@ -5,8 +5,8 @@ namespace Qingjian.Cases.Ordinary.Accounts;
 /// <param name="ExactFee">Late fee in yuan, before it is rounded to the fen.</param>
 /// <param name="Paid">Paid and kept.</param>
 /// <param name="WrittenOff">Waived by a court's ruling.</param>
-/// <param name="Cancelled">Fell away with a decision that was revoked or changed.</param>
-/// <param name="ToRefund">Paid, owed no more, and not given back yet; stands outside the equation.</param>
+/// <param name="Cancelled">No longer owed because the decision was revoked or changed.</param>
+/// <param name="ToRefund">Paid, no longer owed and not yet refunded; not part of the equation.</param>
 internal sealed record FineBalance(Money Imposed, decimal ExactFee, Money Paid, Money WrittenOff, Money Cancelled, Money ToRefund)
 {
     public static readonly FineBalance None = new(Money.Zero, 0, Money.Zero, Money.Zero, Money.Zero, Money.Zero);
@@ -35,7 +35,7 @@ internal sealed record FineBalance(Money Imposed, decimal ExactFee, Money Paid, 
 /// <summary>All money of one case: the accounts of its decisions, one after the other, and what was given back.</summary>
 internal sealed record FineBook(IReadOnlyList<FineAccount> Accounts, IReadOnlyList<Refund> Refunds)
 {
-    /// <summary>How it stands at the end of a Beijing day.</summary>
+    /// <summary>The balance at the end of a Beijing day.</summary>
     public FineBalance On(DateOnly day)
     {
         var all = Accounts.Aggregate(FineBalance.None, (sum, account) => sum.Plus(account.On(day)));
@@ -43,7 +43,7 @@ internal sealed record FineBook(IReadOnlyList<FineAccount> Accounts, IReadOnlyLi
     }
 }
 
-/// <summary>Whose money a book holds.</summary>
+/// <summary>The case or on-the-spot penalty to which a fine book belongs.</summary>
 /// <param name="Id">Id of the case, or of the penalty on the spot.</param>
 /// <param name="OnTheSpot">It is a penalty on the spot.</param>
 /// <param name="Division">Its division.</param>
@@ -52,19 +52,21 @@ internal sealed record FineBook(IReadOnlyList<FineAccount> Accounts, IReadOnlyLi
 /// <param name="Version">Version that it has once the pending change is written.</param>
 internal sealed record Debtor(string Id, bool OnTheSpot, string Division, string? EnterpriseId, string Party, long Version);
 
-/// <summary>The ledger of all fines, as an act that changes money sees it.</summary>
+/// <summary>The ledger of all fines, as seen by an action that changes money.</summary>
 internal interface IFineLedger
 {
-    /// <summary>Lets the ledger say what the book says, with the next commit.</summary>
+    /// <summary>Updates the ledger to match the book, in the next commit.</summary>
     Task Post(Debtor debtor, FineBook book, CancellationToken ct);
 }
 
-/// <summary>Keeps one receipt from paying two debts, in whatever area they lie.</summary>
+/// <summary>Prevents one receipt from being used for two debts, across all areas.</summary>
 internal interface IReceipts
 {
-    /// <summary>Takes a receipt for a case, a penalty on the spot or a claim with the next commit, or says which other one it has paid.</summary>
+    /// <summary>Reserves a receipt for a case, an on-the-spot penalty or a claim in the next commit, or returns a refusal naming the debt that it has already
+    /// paid.</summary>
     Task<Refusal?> Claim(string receiptNo, string accountId, string field, CancellationToken ct);
 
-    /// <summary>The same for money that is not posted to the ledger, from the field <c>receipt</c>. Later refusals call it by the name.</summary>
+    /// <summary>Reserves a receipt, from the field <c>receipt</c>, for money that is not posted to the ledger. Later refusals refer to that debt by the given
+    /// name.</summary>
     Task<Refusal?> Book(string receiptNo, string accountId, string division, string name, CancellationToken ct);
 }

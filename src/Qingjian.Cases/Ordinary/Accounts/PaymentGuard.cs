@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary.ClosingStage;
 
 namespace Qingjian.Cases.Ordinary.Accounts;
 
-/// <summary>What every payment is held against, typed or imported, on a case or on the spot.</summary>
+/// <summary>The checks on every payment, whether typed or imported, for a case or an on-the-spot penalty.</summary>
 internal static class PaymentGuard
 {
     /// <summary>The most that a payment of a day can be: what was owed then, and has not been paid since.</summary>
@@ -54,7 +54,7 @@ internal static class PaymentGuard
         new("payment-over", "不超过尚欠的罚款、没收款和加处罚款", "", it => Over(it.Payment, Room(it.Account, it.Payment.On))),
     ];
 
-    /// <summary>Why the account cannot take it, or null.</summary>
+    /// <summary>Returns a refusal if the account cannot accept the payment, otherwise null.</summary>
     public static Refusal? Fault(FineAccount account, Payment payment, DateOnly today) => Rules.WhyNow((account, payment, today));
 
     private static Money[] Amounts(Payment payment) => [payment.Principal, payment.Confiscated, payment.LateFee];

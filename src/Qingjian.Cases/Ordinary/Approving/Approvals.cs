@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Papers;
 
 namespace Qingjian.Cases.Ordinary.Approving;
 
-/// <summary>Holds the ticks of an act against the law, keeps them, and prints them.</summary>
+/// <summary>Checks the ticks of an action against the law, stores them, and prints them.</summary>
 internal sealed class Approvals(MattersDb db, ApprovalLaw law)
 {
     /// <summary>Most characters of a note.</summary>
@@ -51,7 +51,7 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
         },
     ];
 
-    /// <summary>Adds the ticks to the commit of the act that is being done, or says which item stands in the way.</summary>
+    /// <summary>Adds the ticks to the commit of the current action, or says which item prevents that.</summary>
     public async Task<Outcome<Approval>> Tick(ITicked request, string caseId, string division, UnitOfWork work)
     {
         var step = law.Of(work.Audit.Kind, work.Today);
@@ -80,7 +80,8 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
         return approval;
     }
 
-    /// <summary>What a paper of the thing that is acted on prints below its own words: the last ticks of each step whose form it is.</summary>
+    /// <summary>Builds the tables printed below the text of a paper of the action's entity: the latest ticks of each approval step that uses this paper as its
+    /// form.</summary>
     public async Task<IReadOnlyList<Block>> Printed(string code, string caseId, UnitOfWork work)
     {
         var steps = law.On(work.Today).Where(step => step.Paper == code).ToList();
@@ -91,7 +92,7 @@ internal sealed class Approvals(MattersDb db, ApprovalLaw law)
         return [.. steps.Select(step => own.FindLast(each => step.Has(each.Act))).OfType<Approval>().Where(each => each.Items.Count > 0).SelectMany(Table)];
     }
 
-    /// <summary>The ticks of one request beside the items of the law.</summary>
+    /// <summary>The ticks of one request, matched with the items that the law lists.</summary>
     internal sealed record Ticking(ApprovalStep Step, IReadOnlyList<ReviewItem?> Given, bool Approves)
     {
         public IEnumerable<Line> Lines =>

@@ -4,7 +4,8 @@ using Qingjian.Cases.Ordinary.NoticeStage;
 
 namespace Qingjian.Cases.Ordinary.Approving;
 
-/// <summary>What the head of the agency reads before he files, extends, decides or closes a case. Only a plain filing is approved from its row.</summary>
+/// <summary>The summary that the head of the agency reads before filing, extending, deciding or closing a case. Only a routine filing can be approved directly
+/// from its row.</summary>
 internal sealed class CaseBriefs(MattersDb db) : IBriefs
 {
     public string Type => "case";
@@ -12,7 +13,7 @@ internal sealed class CaseBriefs(MattersDb db) : IBriefs
     public async Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken ct) =>
         [.. (await db.Set<Case>().AsNoTracking().Where(caseFile => ids.Contains(caseFile.Id)).ToListAsync(ct)).Select(Of).OfType<SigningBrief>()];
 
-    // In the order of the inbox items, of which he is shown the first.
+    // The branches follow the order of the inbox items, because the head is shown the first of those.
     private SigningBrief? Of(Case caseFile)
     {
         var undecided = CaseStateMachine.Undecided.Contains(caseFile.State);
@@ -78,7 +79,7 @@ internal sealed class CaseBriefs(MattersDb db) : IBriefs
             caseFile.Discussion is { } met ? $"集体讨论 {met.Votes.Count} 人中 {met.Votes.Count(vote => vote.Agrees)} 人同意"
             : undiscussed ? "还没有集体讨论"
             : null,
-            // Its limit is usually nearer than that of the decision, and is then the one that the row shows.
+            // The re-inspection deadline is usually earlier than that of the decision, and is then the deadline that the row shows.
             caseFile.Rectification
                 is { ServedOn: not null, ReinspectedOn: null }
                 ? "责令改正还没有复查（本件的时限取复查和决定中较早的一个）"

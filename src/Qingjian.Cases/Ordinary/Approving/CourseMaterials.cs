@@ -3,7 +3,7 @@ using static Qingjian.Vocabulary.BeijingTime;
 
 namespace Qingjian.Cases.Ordinary.Approving;
 
-/// <summary>The course of a case as it stands beside an item: its steps, its days, and the way to its penalty.</summary>
+/// <summary>The history of a case as shown beside a review item: its steps, its dates, and how its penalty was reached.</summary>
 internal static class CourseMaterials
 {
     public static IEnumerable<ItemMaterial> Procedure(Case caseFile)
@@ -34,7 +34,7 @@ internal static class CourseMaterials
             ("处理建议", caseFile.Report is { } report ? CaseText.PenaltyLine(report.Proposed) : null),
         ]);
 
-    // The orders of a daily fine lie in the case of the first fine.
+    // The orders to rectify of a daily fine are stored in the case of the first fine.
     private static IEnumerable<ItemMaterial> Orders(Case caseFile) =>
         caseFile.Daily is { } daily
             ? daily.Stretches.Select(one => new ItemMaterial(one.Number, one.PaperId, Text: $"{Served(one.ServedOn)}，{InChinese(one.FoundOn)}复查"))

@@ -9,7 +9,7 @@ using static Qingjian.Vocabulary.BeijingTime;
 
 namespace Qingjian.Cases.Ordinary.Approving;
 
-/// <summary>Finds in a case, and in the side track that is acted on, what stands beside an item.</summary>
+/// <summary>Finds the materials shown beside an approval item, in a case and in the sub-procedure that the action is on.</summary>
 internal sealed class FileMaterials(MattersDb db, CaseServices services, Debts debts, ElementLaw elements)
 {
     public async Task<IReadOnlyList<ItemMaterial>> Of(FileMaterial material, Case caseFile, SubProcedure? procedure, CancellationToken ct) =>
@@ -51,7 +51,7 @@ internal sealed class FileMaterials(MattersDb db, CaseServices services, Debts d
     private Task<List<CaseEvidence>> Pieces(Case caseFile, CancellationToken ct) =>
         db.Set<CaseEvidence>().AsNoTracking().Where(each => each.CaseId == caseFile.Id && each.Excluded == null).OrderBy(each => each.Ordinal).ToListAsync(ct);
 
-    // A penalty on the spot has its record instead.
+    // An on-the-spot penalty shows its record instead of evidence.
     private async Task<IEnumerable<ItemMaterial>> Evidence(Case caseFile, CancellationToken ct) =>
         caseFile.OnTheSpot ? await Papers(caseFile.Id, ct)
         : await Pieces(caseFile, ct) is { Count: > 0 } found ? found.Select(ItemMaterial.Of)

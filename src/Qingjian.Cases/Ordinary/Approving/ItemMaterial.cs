@@ -2,10 +2,10 @@ using Qingjian.Cases.Ordinary.Proof;
 
 namespace Qingjian.Cases.Ordinary.Approving;
 
-/// <summary>A part of the file that stands beside an item of <c>law/approval-items</c>.</summary>
+/// <summary>A part of the case file that is shown beside an item of <c>law/approval-items</c>.</summary>
 internal enum FileMaterial
 {
-    /// <summary>Who, where, and which agency.</summary>
+    /// <summary>The party, the place and the agency.</summary>
     Party,
     Facts,
     Evidence,
@@ -19,7 +19,7 @@ internal enum FileMaterial
     /// <summary>For each violation its articles, range and fine; then what the report proposes.</summary>
     Penalty,
 
-    /// <summary>With their certificates.</summary>
+    /// <summary>The investigating officers with their certificates.</summary>
     Officers,
 
     /// <summary>The cause and the articles of the case.</summary>
@@ -35,38 +35,38 @@ internal enum FileMaterial
     /// <summary>The party's application for a deferral.</summary>
     Application,
 
-    /// <summary>The hardship that it names, with its proofs.</summary>
+    /// <summary>The hardship stated in the deferral application, with its proof.</summary>
     Hardship,
 
-    /// <summary>The other side tracks of the case.</summary>
+    /// <summary>The other sub-procedures of the case.</summary>
     Tracks,
 
-    /// <summary>Those of the thing that is acted on.</summary>
+    /// <summary>The papers of the entity that the action is on.</summary>
     Clocks,
 
-    /// <summary>Those of the thing that is acted on.</summary>
+    /// <summary>The papers of the entity that the action is on.</summary>
     Papers,
 
-    /// <summary>The time line of the thing that is acted on, after its beginning.</summary>
+    /// <summary>The history of the entity that the action is on, after its creation.</summary>
     Steps,
 
-    /// <summary>Of the side track: its ground and reasons.</summary>
+    /// <summary>The sub-procedure's ground and reasons.</summary>
     Proposal,
 
-    /// <summary>Of the side track: what it holds.</summary>
+    /// <summary>The items that the sub-procedure holds.</summary>
     Things,
 
-    /// <summary>Of the side track: whom it is against.</summary>
+    /// <summary>The persons whom the sub-procedure is against.</summary>
     Persons,
 
-    /// <summary>Of the side track: what was done, found and answered so far.</summary>
+    /// <summary>What was done, found and answered so far in the sub-procedure.</summary>
     Course,
 
-    /// <summary>Of the side track: what is owed under it.</summary>
+    /// <summary>What is owed under the sub-procedure.</summary>
     Terms,
 }
 
-/// <summary>One thing that a reviewer reads for an item: a paper, a page, a stored file, or words of a record.</summary>
+/// <summary>One piece of material that a reviewer reads for an item: a paper, a page, a stored file, or text from a record.</summary>
 internal sealed record ItemMaterial(string Name, string? PaperId = null, string? Path = null, string? FileId = null, string? Text = null)
 {
     public static ItemMaterial Of(CaseEvidence piece) =>
@@ -77,7 +77,7 @@ internal sealed record ItemMaterial(string Name, string? PaperId = null, string?
             Text: $"{piece.Kind.InChinese()}，{BeijingTime.InChinese(piece.TakenOn)}由{piece.Provider}提供\n证明：{piece.Proves}"
         );
 
-    /// <summary>Words of the file under their labels; what is not there is left out.</summary>
+    /// <summary>Creates a material from each labelled text, omitting empty texts.</summary>
     public static IEnumerable<ItemMaterial> Said(params IEnumerable<(string Name, string? Text)> parts) =>
         parts.Where(part => !string.IsNullOrEmpty(part.Text)).Select(part => new ItemMaterial(part.Name, Text: part.Text));
 

@@ -3,23 +3,23 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Ordinary.Approving;
 
-/// <summary>By the id of a case, a penalty on the spot or a side track: what was ticked on it, and what an act on it asks to be ticked.</summary>
+/// <summary>By the id of a case, a penalty on the spot or a sub-procedure: what was ticked on it, and what an action on it requires to be ticked.</summary>
 internal static class ReadApprovals
 {
-    /// <param name="Word">Chinese word of the act.</param>
+    /// <param name="Word">Chinese label of the action.</param>
     /// <param name="ByName">Who took it.</param>
     /// <param name="At">When.</param>
-    /// <param name="Items">What he ticked.</param>
+    /// <param name="Items">The items that this person ticked.</param>
     internal sealed record Taken(string Word, string ByName, DateTimeOffset At, IReadOnlyList<TickedItem> Items);
 
     /// <param name="Name">To be sent back with the tick.</param>
-    /// <param name="Text">What has to hold.</param>
+    /// <param name="Text">The requirement that must be met.</param>
     /// <param name="Article">As papers cite it.</param>
-    /// <param name="Materials">What the file has for it now.</param>
+    /// <param name="Materials">The current material in the case file for this item.</param>
     internal sealed record Item(string Name, string Text, string Article, IReadOnlyList<ItemMaterial> Materials);
 
-    /// <param name="Refuses">The act says no, so items may fail or stay unticked.</param>
-    /// <param name="Items">None for an act that asks for no ticks.</param>
+    /// <param name="Refuses">The action refuses, so items may fail or stay unticked.</param>
+    /// <param name="Items">Empty for an action that requires no ticks.</param>
     internal sealed record Sheet(bool Refuses, IReadOnlyList<Item> Items);
 
     public static void Map(RouteGroupBuilder approvals)

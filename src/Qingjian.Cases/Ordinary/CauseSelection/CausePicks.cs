@@ -13,11 +13,11 @@ internal interface IPicksCause
     TypedBasis? TypedBasis { get; }
 }
 
-/// <summary>Gives a violation the cause that was picked or typed for it, and a case the title that follows.</summary>
+/// <summary>Applies the picked or typed cause to a violation, and the resulting title to its case.</summary>
 internal sealed class CausePicks(MattersDb db, Rulebook book, CaseLaw law, Statutes statutes)
 {
     /// <summary>The violation with the name and title of its cause, or why it cannot have that cause.</summary>
-    /// <param name="one">With the code and days that are asked for, and all else as it was.</param>
+    /// <param name="one">The violation with the requested code and dates, and everything else unchanged.</param>
     public Outcome<Violation> Settle(Violation one, IPicksCause pick, string division)
     {
         var wasTyped = one.Law?.Chosen.Code == TypedBasis.Code;
@@ -39,7 +39,7 @@ internal sealed class CausePicks(MattersDb db, Rulebook book, CaseLaw law, Statu
         var row = here.Find(each => each.Key == (pick.CauseKey ?? one.CauseKey));
         if (row is null && pick.CauseKey is not null)
             return Refusal.OfField("no-cause", "causeCode", "所选的情形在行为终了日不适用，请重新选择案由。");
-        // Another item than that of the chosen basis is another act.
+        // An item other than that of the chosen basis means a different act.
         var anew = wasTyped || (row is not null && row.Key != one.CauseKey && one.Law is { } basis && basis.Chosen.Item != row.Item);
         one = one with { CauseCode = cause.Code, CauseName = cause.Name, CauseKey = row?.Key };
         if (anew)
@@ -57,17 +57,17 @@ internal sealed class CausePicks(MattersDb db, Rulebook book, CaseLaw law, Statu
     }
 }
 
-/// <summary>Titles follow the basis.</summary>
+/// <summary>Derives the titles of cases and violations from their legal basis.</summary>
 internal static class CaseTitles
 {
-    /// <summary>Gives their words to violations that were stored without. The title of the case stays as it is.</summary>
+    /// <summary>Gives a title to each violation that was stored without one. The title of the case does not change.</summary>
     public static void Name(this Case caseFile, CaseLaw law, DateOnly today)
     {
         foreach (var one in caseFile.Violations().Where(one => one.Title is null))
             caseFile.Put(one with { Title = law.Title(one, today) });
     }
 
-    /// <summary>After a basis was chosen: the case is named by it. One item on the same days is one act, and is refused a second time.</summary>
+    /// <summary>Retitles the case after a basis was chosen. The same item on the same days is one act, so a duplicate is refused.</summary>
     public static Refusal? Follow(this Case caseFile, int number, CaseLaw law, DateOnly today)
     {
         var one = caseFile.Violations()[number - 1] with { CauseKey = null };

@@ -5,27 +5,27 @@ using Qingjian.Matters.Handbook;
 namespace Qingjian.Cases.Ordinary.CauseSelection;
 
 /// <summary>A cause as the picker shows it.</summary>
-/// <param name="Key">The row that the words point to.</param>
-/// <param name="Sure">It leads so clearly that a form may preselect it.</param>
-/// <param name="Rows">All its rows that hold for the day of the act.</param>
+/// <param name="Key">The row that best matches the search text.</param>
+/// <param name="Sure">The cause ranks so clearly first that a form may preselect it.</param>
+/// <param name="Rows">All rows of the cause that are in force on the day of the act.</param>
 internal sealed record CauseOffer(string Code, string Name, string? Hint, string Key, bool Sure, IReadOnlyList<RowOffer> Rows);
 
 /// <summary>One item of a cause under one law.</summary>
-/// <param name="Name">What tells it from the other rows.</param>
+/// <param name="Name">The name that distinguishes this row from the other rows.</param>
 /// <param name="Authority">Who may impose it, where that is not every bureau.</param>
 /// <param name="Detention">Articles by which the case may go to the police for detention.</param>
 internal sealed record RowOffer(string Key, string Name, string Penalty, string? Authority, string? Note, string? Detention, IReadOnlyList<TierOffer> Tiers);
 
 /// <summary>One tier of a row.</summary>
-/// <param name="Key">That of its <see cref="LawCandidate"/>.</param>
+/// <param name="Key">The key of the tier's <see cref="LawCandidate"/>.</param>
 /// <param name="Aggravated">Its condition has to be proved.</param>
-/// <param name="Parties">Empty for all.</param>
+/// <param name="Parties">The kinds of party to which the tier applies; empty for all.</param>
 /// <param name="Fine">Its range in words; null without a fine.</param>
 /// <param name="Further">The penalties beside the fine, in words.</param>
 /// <param name="Persons">The fine on the responsible persons, in words.</param>
 /// <param name="PersonsOrdered">The article leaves no choice about that fine, and sets no further condition.</param>
 /// <param name="Lit">The clauses of the article that name its fine; none where the text is not loaded.</param>
-/// <param name="Marked">Those that name what it imposes besides.</param>
+/// <param name="Marked">The clauses that name the additional penalties.</param>
 internal sealed record TierOffer(
     string Key,
     string? When,
@@ -50,19 +50,19 @@ internal static class FindCauses
     /// <param name="ActDay">Last Beijing day of the act.</param>
     internal sealed record Request(DateOnly ActDay)
     {
-        /// <summary>What was typed into the search box; it goes before the facts.</summary>
+        /// <summary>The text typed into the search box; it takes precedence over the facts.</summary>
         public string? Words { get; init; }
         public string? Facts { get; init; }
 
-        /// <summary>That of the clue. It narrows what the facts suggest, never what words find.</summary>
+        /// <summary>The environmental element of the clue. It narrows the suggestions from the facts, never the results for typed words.</summary>
         public string? Element { get; init; }
 
-        /// <summary>Codes that are answered whatever is found, such as the one that is chosen.</summary>
+        /// <summary>Cause codes that are always returned, such as the currently chosen one.</summary>
         public IReadOnlyList<string>? Keep { get; init; }
     }
 
     /// <param name="Found">The likeliest first.</param>
-    /// <param name="Kept">Those that were asked for by their code and not found.</param>
+    /// <param name="Kept">The causes that were requested by code and that the search did not find.</param>
     internal sealed record Answer(IReadOnlyList<CauseOffer> Found, IReadOnlyList<CauseOffer> Kept);
 
     public static void Map(RouteGroupBuilder search) => search.MapPost("/", Handle).Requires(Permission.InvestigateCases).WithSummary("按案情或者俗称查找案由");

@@ -11,7 +11,7 @@ internal sealed class MissedSearch : IInstallationWide
 /// <summary>Words that found no cause, and how often they were tried.</summary>
 internal sealed record MissedWords(string Words, int Times, DateTimeOffset LastAt);
 
-/// <summary>Keeps the searches that found no cause for some days, so that the legal desk can teach the catalogue their words.</summary>
+/// <summary>Stores the searches that found no cause for some days, so that the legal desk can add their words to the catalogue.</summary>
 [Job("清除过期的案由检索词")]
 internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRecurringJob
 {
@@ -38,7 +38,7 @@ internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRec
         search.MapPost("/missed/clear", Dismiss).Requires(Permission.ConfirmRules).WithSummary("清除一个没有找到案由的检索词");
     }
 
-    /// <summary>The most frequent first; without those that find a cause by now.</summary>
+    /// <summary>Lists the missed searches, most frequent first, without those that now find a cause.</summary>
     public async Task<IReadOnlyList<MissedWords>> Read(CancellationToken ct)
     {
         var since = Since;
@@ -52,7 +52,7 @@ internal sealed partial class MissedSearches(MattersDb db, Rulebook book) : IRec
         ];
     }
 
-    /// <summary>Forgets some words with the caller's next commit.</summary>
+    /// <summary>Deletes the searches for these words in the caller's next commit.</summary>
     public async Task Clear(IReadOnlyList<string> words, CancellationToken ct) =>
         db.RemoveRange(await db.Set<MissedSearch>().Where(each => words.Contains(each.Words)).ToListAsync(ct));
 

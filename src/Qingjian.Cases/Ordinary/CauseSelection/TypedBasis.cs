@@ -11,10 +11,10 @@ namespace Qingjian.Cases.Ordinary.CauseSelection;
 /// <param name="Penalty">处罚依据.</param>
 internal sealed partial record TypedBasis([FormField("违法行为的名称", MaxLength = 40)] string Name, string Duty, string Penalty)
 {
-    /// <summary>Stands where a cause has its code, and a row its regime.</summary>
+    /// <summary>The value used in place of a cause's code and a row's regime.</summary>
     public const string Code = "typed";
 
-    /// <summary>What lists and forms put behind its name.</summary>
+    /// <summary>The suffix that lists and forms add to the name of a typed basis.</summary>
     public const string Mark = "（自填依据）";
 
     /// <summary>Yuan; null where the article names no lowest fine.</summary>
@@ -26,13 +26,13 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
     /// <summary>Further penalties that the article orders, of <see cref="FurtherPenalty.Known"/>.</summary>
     public IReadOnlyList<string>? Shall { get; init; }
 
-    /// <summary>Those that it allows.</summary>
+    /// <summary>Further penalties that the article allows.</summary>
     public IReadOnlyList<string>? May { get; init; }
 
     [GeneratedRegex(@"第\(?([〇零一二两三四五六七八九十百千]+|[0-9]+)\)?(?=[条款项])")]
     private static partial Regex Ordinal { get; }
 
-    /// <summary>It as a basis, or every fault by its field.</summary>
+    /// <summary>Converts the typed input to a basis, or returns every fault by field.</summary>
     /// <param name="actDay">Last Beijing day of the act.</param>
     public Outcome<LawCandidate> Read(DateOnly actDay, CauseCatalogue catalogue, Statutes statutes)
     {
@@ -46,7 +46,7 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
         return Candidate(name, duty, penalty, tier);
     }
 
-    /// <summary>The basis of articles and a tier that were checked.</summary>
+    /// <summary>Builds the basis from articles and a tier that have already been validated.</summary>
     public static LawCandidate Candidate(string name, List<Citation> duty, List<Citation> penalty, FineTier tier)
     {
         var fine = tier.Fine;
@@ -58,7 +58,7 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
         };
     }
 
-    /// <summary>The places of a typed citation, held against the statutes. 《某条例》第五十八条第（二）项 is read as 某条例第58条第2项.</summary>
+    /// <summary>Parses a typed citation and checks it against the statutes. 《某条例》第五十八条第（二）项 is read as 某条例第58条第2项.</summary>
     public static List<Citation> Cited(List<Refusal> faults, string field, string word, string typed, DateOnly actDay, Statutes statutes)
     {
         var text = FormFields.ReadText(new(word), field, typed, faults);
@@ -77,7 +77,8 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
         return places;
     }
 
-    /// <summary>The same for the article that punishes. Typing one of the catalogue would pass by its tiers, its range and 从旧兼从轻.</summary>
+    /// <summary>Parses and checks the penalty article. An article of the catalogue is refused, because typing it would bypass its tiers, its range and
+    /// 从旧兼从轻.</summary>
     public static List<Citation> CitedPenalty(List<Refusal> faults, string field, string typed, DateOnly actDay, CauseCatalogue catalogue, Statutes statutes)
     {
         var penalty = Cited(faults, field, "处罚的条款", typed, actDay, statutes);
@@ -95,7 +96,7 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
             place is not null && place == (wide with { Paragraph = wide.Paragraph ?? place.Paragraph, Item = wide.Item ?? place.Item });
     }
 
-    // The law of the catalogue that a name shortens or embellishes. Under such a name an article would pass every other check.
+    // Finds the law of the catalogue whose name the typed name shortens or extends. Under such a name an article would pass every other check.
     private static string? Misnamed(Citation place, CauseCatalogue catalogue)
     {
         var known = catalogue.All.Select(row => Citation.First(row.PenaltyArticle)).OfType<Citation>().ToList();
@@ -113,7 +114,8 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
             name[0] == law[0] && name.Aggregate(0, (at, sign) => at >= 0 && law.IndexOf(sign, at) is >= 0 and var found ? found + 1 : -1) > 0;
     }
 
-    // An older law is in the catalogue in its last wording only, so an earlier day says nothing against it. A law of 2026 or later has no earlier wording.
+    // The catalogue has an older law only in its latest wording, so an earlier act date does not rule that law out. A law of 2026 or later has no earlier
+    // wording.
     private static string? Untimely(Citation place, DateOnly actDay, CauseCatalogue catalogue)
     {
         var rows = catalogue.All.Where(row => Citation.First(row.PenaltyArticle)?.Law == place.Law).ToList();
@@ -123,7 +125,7 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
         return same.Count > 0 && same.TrueForAll(row => row.ValidTo < actDay) ? $"{place}在行为终了时已不再适用，请查找现行的条款。" : null;
     }
 
-    /// <summary>The places that a citation means as lawyers write it; null where it cannot be read.</summary>
+    /// <summary>Parses a citation written in legal style; null if it cannot be read.</summary>
     public static List<Citation>? Places(string text, Statutes statutes)
     {
         var bare = string.Concat(UserInput.Narrow(text).Where(sign => !char.IsWhiteSpace(sign))).TrimEnd('。').Replace(';', '；');
@@ -131,19 +133,19 @@ internal sealed partial record TypedBasis([FormField("违法行为的名称", Ma
         if (Citation.Read(plain) is not { } read || read.Any(place => place.Law.Contains('第', StringComparison.Ordinal) || place.Article == 0))
             return null;
         var places = read.Select(place => place with { Law = statutes.NameOf(place.Law) }).Distinct().ToList();
-        // An article that is cited in part is not cited whole beside it.
+        // If part of an article is cited, a citation of the whole article is dropped.
         return places.FindAll(place => place is not { Paragraph: null, Item: null } || places.Count(other => OfArticle(other, place)) == 1);
 
         static string Digits(string number) => ChineseNumber.Read(number)?.ToString(CultureInfo.InvariantCulture) ?? number;
     }
 
-    /// <summary>As the catalogue cites them.</summary>
+    /// <summary>Formats citations in the style of the catalogue.</summary>
     public static string Written(List<Citation> places) =>
         string.Join('；', places.GroupBy(place => place.Law, (law, same) => law + string.Join('、', same.Zip(same.Prepend(null), Behind))));
 
     private static bool OfArticle(Citation one, Citation other) => (one.Law, one.Article) == (other.Law, other.Article);
 
-    // A place without the article and paragraph that the one before it has named.
+    // Formats a citation without the article and paragraph that the previous citation has already named.
     private static string Behind(Citation place, Citation? before)
     {
         var named =
@@ -167,12 +169,12 @@ internal static class TypedBases
     /// <summary>The name of its cause for the agency's own lists and forms.</summary>
     public static string Marked(this Violation one) => Marked(one.CauseCode, one.CauseName);
 
-    /// <summary>The same of all violations of a case, each cause once. It reads nothing of the case but its causes.</summary>
+    /// <summary>The marked cause names of all violations of a case, each cause once. It reads only the causes of the case.</summary>
     public static string MarkedCauses(this Case caseFile) =>
         string.Join('；', caseFile.Further.Select(one => one.Marked()).Prepend(Marked(caseFile.CauseCode, caseFile.CauseName)).Distinct());
 
     private static string Marked(string code, string name) => code == TypedBasis.Code ? name + TypedBasis.Mark : name;
 
-    /// <summary>Whether it has one that no legal review of the present facts has confirmed.</summary>
+    /// <summary>Whether the case has a typed basis that no legal review of the present facts has confirmed.</summary>
     public static bool AwaitsConfirmation(this Case caseFile) => caseFile.HasTypedBasis() && !(caseFile.Stands(caseFile.LegalReview) && caseFile.LegalReview!.ConfirmsTypedBasis);
 }

@@ -4,7 +4,8 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Cases.Ordinary.CauseSelection;
 
-/// <summary>Asks the legal desk to put each typed basis of a running case into the catalogue. The line goes once a cause cites that article.</summary>
+/// <summary>Asks the legal desk to add each typed basis of a running case to the catalogue. The inbox item disappears once a cause cites that
+/// article.</summary>
 internal sealed class TypedBasisInbox(MattersDb db, Rulebook book) : IInboxSource
 {
     private const string Kind = "案由目录";

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary.CauseSelection;
 /// <param name="FineMin">Yuan; null where the article names no lowest fine.</param>
 /// <param name="FineMax">Yuan; null where the article has no fine.</param>
 /// <param name="Shall">Further penalties that it orders, of <see cref="FurtherPenalty.Known"/>.</param>
-/// <param name="May">Those that it allows.</param>
+/// <param name="May">Further penalties that the article allows.</param>
 internal sealed record TypedPenalty(Money? FineMin = null, Money? FineMax = null, IReadOnlyList<string>? Shall = null, IReadOnlyList<string>? May = null)
 {
     private const decimal MaxFine = 1_000_000_000;
@@ -26,7 +26,7 @@ internal sealed record TypedPenalty(Money? FineMin = null, Money? FineMax = null
         return new() { Fine = Fine(), Further = further };
     }
 
-    /// <summary>For the history, which keeps what a penalty was checked against.</summary>
+    /// <summary>Describes the penalty for the history, which records what a penalty was checked against.</summary>
     public string InWords() => string.Join('、', (Shall ?? []).Union(May ?? []).Prepend(Fine() is { } fine ? $"罚款{fine.InWords()}" : "不罚款"));
 
     private StatutoryFine? Fine() => FineMax is null ? null : new() { Min = FineMin > Money.Zero ? FineMin?.Yuan : null, Max = FineMax?.Yuan };

@@ -3,8 +3,8 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Cases.Ordinary.ClosingStage;
 
-/// <summary>What belongs to a case when its evidence is handed out: the clue, the inspection with its photos, the evidence of the file, whatever
-/// else was handed in, and every paper as issued.</summary>
+/// <summary>Gathers a case's evidence for export: the clue, the inspection with its photos, the evidence in the file, all other submitted files, and every
+/// paper as issued.</summary>
 internal sealed class CaseBundle(MattersDb db, FileStore files, InspectionBundle inspections) : IBundleSource
 {
     public string ObjectType => "case";

@@ -55,7 +55,7 @@ internal sealed class CloseCase(CaseServices services, Debts debts, ICrimeHints 
         return null;
     }
 
-    // The visits the case came from, and those it asked for.
+    // Ends the tasks of the visits from which the case arose, and of those that it requested.
     private static async Task<Refusal?> EndTasks(CaseWork work)
     {
         var visited = work.Db.Clues.Where(clue => clue.CaseId == work.Case.Id).Select(clue => clue.TaskId);

@@ -26,7 +26,7 @@ internal static class ClosingGrounds
 
     private const string Article = "生态环境行政处罚办法第七十七条";
 
-    /// <summary>Before a case may be closed: paid, written off or with the court, and the rectification checked.</summary>
+    /// <summary>The rules for closing a case: the debt is paid, written off or with the court, and the rectification has been checked.</summary>
     public static Rule<CaseWork>[] Rules(Debts debts) =>
         [
             new("track-open", "查封扣押、移送等事项都已办完", "", async it =>
@@ -47,7 +47,7 @@ internal static class ClosingGrounds
             ),
         ];
 
-    /// <summary>The file bears out the ground.</summary>
+    /// <summary>The rule that the case file supports the chosen ground.</summary>
     public static Rule<(CaseWork Work, string Ground)> Fits(Debts debts) => new("closing-ground", "结案理由与案卷相符", Article, async it =>
         {
             var summary = new Standing(it.Work.Case, await Balance(it.Work, debts), await it.Work.SubProcedures());
@@ -97,7 +97,7 @@ internal static class ClosingGrounds
 
     private static Task<FineBalance> Balance(CaseWork work, Debts debts) => work.Once(async () => (await debts.Book(work.Case, work.Cancellation)).On(work.Today));
 
-    /// <summary>Those that the file bears out, in their order.</summary>
+    /// <summary>Lists the grounds that the case file supports, in their order.</summary>
     public static IReadOnlyList<string> Fitting(Case caseFile, FineBalance balance, IReadOnlyList<SubProcedure> procedures) =>
         [.. Table.Where(each => each.Lacks(new(caseFile, balance, procedures)) is null).Select(each => each.Word)];
 

@@ -22,15 +22,15 @@ internal sealed record Execution(IReadOnlyList<Payment> Payments)
     /// <summary>Reviews and suits against the decision, in their order.</summary>
     public IReadOnlyList<Contest> Contests { get; init; } = [];
 
-    /// <summary>What the party said to the demand; only the last can be unanswered.</summary>
+    /// <summary>The party's objections to the payment demand; only the last can be unanswered.</summary>
     public IReadOnlyList<Objection> Objections { get; init; } = [];
 }
 
 internal sealed record Payment(DateOnly On, Money Principal, Money LateFee, string ReceiptNo, string Channel, string ByName)
 {
-    /// <summary>Of confiscated gains.</summary>
+    /// <summary>The part of the payment that goes to confiscated gains.</summary>
     public Money Confiscated { get; init; }
 
-    /// <summary>All of it.</summary>
+    /// <summary>The total amount of the payment.</summary>
     public Money Sum() => Principal + Confiscated + LateFee;
 }

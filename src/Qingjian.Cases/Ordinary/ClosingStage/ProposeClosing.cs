@@ -16,7 +16,7 @@ internal sealed class ProposeClosing(CaseServices services, Debts debts, Mandate
     /// <summary>Grounds of 办法30 art 77.</summary>
     public static IReadOnlyList<string> Grounds => ClosingGrounds.All;
 
-    // A proposal whose ground has stopped fitting is made anew.
+    // Offered again after a proposal if its ground no longer fits the file.
     protected override async Task<bool> IsOffered(CaseWork work) =>
         work.Case.Closing is not { } closing || (await work.Check(Rules) ?? await work.Check([ClosingGrounds.Fits(debts)], (work, closing.Ground))) is not null;
 

@@ -6,9 +6,9 @@ namespace Qingjian.Cases.Ordinary.ClosingStage;
 internal sealed class RecordPayment(CaseServices services, Debts debts, IReceipts receipts) : CaseAction<RecordPayment.Request>(services)
 {
     /// <param name="On">Beijing day of the payment.</param>
-    /// <param name="Principal">Of the fine, in yuan.</param>
-    /// <param name="LateFee">Of the late fee, in yuan.</param>
-    /// <param name="Confiscated">Of the confiscated gains, in yuan.</param>
+    /// <param name="Principal">The amount paid towards the fine, in yuan.</param>
+    /// <param name="LateFee">The amount paid towards the late fee, in yuan.</param>
+    /// <param name="Confiscated">The amount paid towards the confiscated gains, in yuan.</param>
     internal sealed record Request(
         [FormField("缴款日期")] DateOnly On,
         [FormField("罚款（元）")] Money Principal,

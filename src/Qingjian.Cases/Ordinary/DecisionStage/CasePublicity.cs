@@ -10,7 +10,7 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.DecisionStage;
 
-/// <summary>Answers those who post notices, repair credit and report to the credit platforms.</summary>
+/// <summary>Supplies case data to the features for public notices, credit repair and reports to the credit platforms.</summary>
 internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts debts, SubProcedureStore procedures, Clocks clocks, IStandIns standIns) : ICasePublicity
 {
     public async Task NoteUnpublished(string caseId, string? why, CancellationToken ct)
@@ -21,7 +21,7 @@ internal sealed class CasePublicity(MattersDb db, Workflow<Case> workflow, Debts
         await workflow.Commit(caseFile, workflow.BeginChange(caseFile, "unpublished", why is null ? "不予公开的情形已消除，决定书应当公开" : $"决定书不公开：{why}", ct));
     }
 
-    // The row of the case is left alone: whoever has its page open is not made to look again.
+    // The case row is not changed, so a user who has its page open does not have to reload it.
     public async Task NoteDue(string caseId, PublicityDue due, CancellationToken ct)
     {
         if (await Find(caseId, ct) is not { } caseFile)

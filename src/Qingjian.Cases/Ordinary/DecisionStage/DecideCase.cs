@@ -20,7 +20,7 @@ internal sealed class DecideCase(
     ICrimeHints hints
 ) : CaseAction<DecideCase.Request>(services)
 {
-    /// <param name="Fine">A lower fine than told, in yuan; null keeps the notice's amount.</param>
+    /// <param name="Fine">A fine lower than the notified one, in yuan; null keeps the notice's amount.</param>
     /// <param name="Reason">Required when the penalty differs from the notice, and printed only then.</param>
     internal sealed record Request(
         [FormField("罚款数额（元）", Optional = true)] Money? Fine,
@@ -32,7 +32,7 @@ internal sealed class DecideCase(
         [FormField("对当事人听证意见的答复（写入决定书）", Optional = true)]
         public IReadOnlyList<ArgumentFinding>? HearingFindings { get; init; }
 
-        /// <summary>Of several violations: the fine for each in yuan, in their order; null keeps what was told.</summary>
+        /// <summary>For several violations: the fine for each in yuan, in their order; null keeps the notified amounts.</summary>
         public IReadOnlyList<Money?>? Fines { get; init; }
     }
 
@@ -89,7 +89,7 @@ internal sealed class DecideCase(
 
     public override bool Stands(Case caseFile) => caseFile.Decision is { NoPenalty: false, PaperId: not Elsewhere.Id };
 
-    // What the filing and the report were to have. A stored case may lack it.
+    // The rules of the filing and the report, checked again because a stored case may not meet them.
     private Rule<CaseWork>[] AskedAgain =>
         [
             heads.Endorsed,
@@ -173,7 +173,7 @@ internal sealed class DecideCase(
             return unlawful;
         var (evidence, answers) = (await work.Evidence(), request.HearingFindings ?? []);
         var heard = await PartyHeard.Of(work, answers);
-        // A referral that was told may have been forgone since.
+        // A referral announced in the notice may have been waived since.
         if (penalty.Referred is not null)
             penalty = OrderedPenalties.WithReferred(law, caseFile, penalty, work.Today);
         var spared = OrderedPenalties.Spared(law, caseFile, penalty, work.Today);
@@ -185,10 +185,10 @@ internal sealed class DecideCase(
         return null;
     }
 
-    // It goes by the penalty as it was told: nobody gets round the discussion by lowering the fine alone.
+    // The need for discussion depends on the notified penalty, so that merely lowering the fine cannot avoid it.
     private DiscussionNeed Discussion(CaseWork work) => discussion.Of(work.Case, Proposal.Latest(work).Penalty, work.Case.Decision?.On ?? work.Today);
 
-    // Only a fault of procedure lets the same decision be made again.
+    // The same decision may be made again only if the first was undone for a procedural fault.
     private static async Task<string?> Repeated(Proposal it) =>
         it.Case.Undone is [.., { By: not UndoneBy.Agency, Ground: not UndoneGround.Procedure } undone]
         && (undone.Facts, undone.Pieces, undone.BasisKey) == (it.Case.AllFacts(), (await it.Work.Evidence()).Count, it.Case.BasisKey())

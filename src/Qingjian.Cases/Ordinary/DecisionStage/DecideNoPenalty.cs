@@ -8,11 +8,11 @@ using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Ordinary.DecisionStage;
 
-/// <summary>作出不予处罚决定 (DOC26, 办法30 art 42): the party is taught instead. Where a notice was served, it is heard first all the same.</summary>
+/// <summary>作出不予处罚决定 (DOC26, 办法30 art 42): the party is educated instead of punished. If a notice was served, the party must still be heard first.</summary>
 [Issues("DOC26")]
 internal sealed class DecideNoPenalty(CaseServices services, ICrimeHints hints) : CaseAction<DecideNoPenalty.Request>(services)
 {
-    /// <param name="Basis">依据和理由 (办法30 art 42); may be empty where an item of pardon was shown, which the paper states by itself.</param>
+    /// <param name="Basis">依据和理由 (办法30 art 42); may be empty if a leniency item was established, because the paper states that item automatically.</param>
     /// <param name="Education">教育内容和改正情况; must be recorded.</param>
     internal sealed record Request(
         [FormField("不予处罚的依据和理由", MaxLength = FormFieldAttribute.Paragraphs, Optional = true, Hint = "已适用的清单事项自动写入，不必重复；没有适用的须填写。")]
@@ -69,7 +69,7 @@ internal sealed class DecideNoPenalty(CaseServices services, ICrimeHints hints) 
         return null;
     }
 
-    // So that the counts by item add up to all decisions without a penalty.
+    // A placeholder ground, so that the counts by item add up to all decisions without a penalty.
     private static CaseGround Unlisted(CaseWork work) =>
         new()
         {

@@ -3,7 +3,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Cases.Ordinary.DecisionStage;
 
-/// <summary>What every decision does: what ran until then ends, its service begins, and whoever publishes it is told.</summary>
+/// <summary>The steps common to every decision: the running clocks end, the service clock starts, and the publication workflow is notified.</summary>
 internal static class DecisionTaken
 {
     public static async Task Decide(this CaseWork work, Decision decision)

@@ -9,7 +9,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Cases.Ordinary.DecisionStage;
 
-/// <summary>Answers the publication desk.</summary>
+/// <summary>Gives the publication workflow access to decisions.</summary>
 internal sealed class Decisions(MattersDb db, Workflow<Case> workflow, Rulebook book, IStandIns standIns) : IDecisions
 {
     public async Task<DecisionText?> Find(string caseId, CancellationToken ct)
@@ -18,7 +18,7 @@ internal sealed class Decisions(MattersDb db, Workflow<Case> workflow, Rulebook 
         if (caseFile is not { Decision: { } decision })
             return null;
         var organisation = caseFile.Party.Kind == PartyKind.Organisation;
-        // What was pardoned is no part of the penalty, and so not of what is published of it.
+        // Violations that were not punished are not part of the penalty, and so are not published.
         var punished = caseFile.Punished(decision.Penalty);
         var facts = CaseViolations.FactsOf(punished);
         var law = caseFile.Law is null ? "" : $"违反{CaseText.Violated(punished)}；依据{CaseText.Basis(punished, decision.Penalty.OtherBasis)}";
@@ -58,7 +58,8 @@ internal sealed class Decisions(MattersDb db, Workflow<Case> workflow, Rulebook 
         };
     }
 
-    /// <summary>The facts in the publication of a responsible person. They were worded for the firm, and here 当事人 would be he.</summary>
+    /// <summary>Words the facts for the publication of a responsible person's penalty. They were written about the firm, but here 当事人 would mean the
+    /// person.</summary>
     public static string Answered(string name, PartyPost post, string facts) =>
         $"{name}任{post.Firm}{post.Position}，对该单位的下列行为负有责任：{facts.Replace("当事人", "该单位", StringComparison.Ordinal)}";
 

@@ -44,7 +44,7 @@ internal sealed class DiscussCase(CaseServices services, HeadsMeeting meeting) :
         return null;
     }
 
-    // What the heads must have had before them (评查细则 items 17, 19).
+    // The steps that must precede the discussion, with their dates (评查细则 items 17, 19).
     private static IEnumerable<(string Step, DateOnly On)> Follows(Case caseFile)
     {
         (string Step, DateTimeOffset? At)[] steps =

@@ -11,7 +11,7 @@ internal static class DiscussionSettings
     public const string Section = "Discussion";
     public static readonly SettingGroup Group = new("discussion", "集体讨论", Section);
 
-    /// <param name="ByLaw">Yuan from which the law demands it.</param>
+    /// <param name="ByLaw">The fine in yuan from which the law requires a discussion.</param>
     internal sealed record View(SettingState State, DiscussionFrom From, Money? Person, Money? Organisation, Money ByLaw);
 
     internal sealed record Choice(long Version, DiscussionFrom From, Money? Person = null, Money? Organisation = null);

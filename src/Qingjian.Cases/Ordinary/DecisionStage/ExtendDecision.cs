@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.DecisionStage;
 /// <summary>延长办案期限 (办法30 art 57): the head grants it once, the heads together a second time.</summary>
 internal sealed class ExtendDecision(CaseServices services, HeadsMeeting meeting) : CaseAction<ExtendDecision.Request>(services)
 {
-    /// <param name="On">Day of the collective discussion; it and the following only for the second extension.</param>
+    /// <param name="On">Day of the collective discussion. This and the following fields are only for the second extension.</param>
     /// <param name="Votes">Those who voted.</param>
     internal sealed record Request(
         [FormField("延长的理由", MaxLength = FormFieldAttribute.Paragraphs)] string Reason,
@@ -98,7 +98,7 @@ internal sealed class ExtendDecision(CaseServices services, HeadsMeeting meeting
             work.Case.Extension = asked with { Answer = answer, AnswerReason = reason, AnsweredByName = work.Caller.Name, AnsweredOn = work.Today };
     }
 
-    /// <summary>The time to decide runs, and the law grants a further extension.</summary>
+    /// <summary>The rules that the decision clock is running and that the law allows a further extension.</summary>
     public static readonly Rule<CaseWork>[] Extendable =
     [
         new("no-clock", "办案期限正在计算", "", async it => await Clock(it) is null, "没有正在计算的办案期限，无须延长。"),

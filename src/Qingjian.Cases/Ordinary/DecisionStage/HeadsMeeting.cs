@@ -8,7 +8,7 @@ namespace Qingjian.Cases.Ordinary.DecisionStage;
 [Issues("DOC24")]
 internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials officials)
 {
-    /// <summary>The Beijing day of a discussion, with the steps that it has to follow.</summary>
+    /// <summary>The rule that the Beijing day of a discussion is not earlier than the steps that must precede it.</summary>
     public static readonly Rule<(DateOnly Day, IEnumerable<(string Step, DateOnly On)> Steps)> Follows = new(
         "discussion-early",
         "讨论日期不早于讨论所依据的审查、申辩、听证和审核",
@@ -24,7 +24,7 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
 
     internal sealed record Meeting(CaseWork Work, DateOnly On, IReadOnlyList<Voter> Voters);
 
-    /// <param name="Post">His post of 局领导; null without one.</param>
+    /// <param name="Post">The voter's post as 局领导; null if they have none.</param>
     internal sealed record Voter(PersonCard Person, string? Post, DiscussCase.VoteGiven Given);
 
     public Rule<Meeting>[] Rules =>
@@ -71,7 +71,7 @@ internal sealed class HeadsMeeting(IOfficers people, Heads heads, IOfficials off
     private static bool Covers(PersonCard person, Case caseFile) =>
         caseFile.Division.StartsWith(DivisionScope.Prefix(person.Organisation.Division), StringComparison.Ordinal);
 
-    /// <summary>A discussion as held, with its record (DOC24) issued; the voters are entered and may not have investigated.</summary>
+    /// <summary>Records a discussion and issues its minutes (DOC24). The voters are given their role on the case, and must not have investigated it.</summary>
     public async Task<Outcome<Discussion>> Held(CaseWork work, DiscussCase.Request request, string proposed)
     {
         var (voters, leaders) = (new List<Voter>(), (await officials.Posts(work.Cancellation)).Where(each => each.Role == Role.BureauLeader).ToList());

@@ -18,7 +18,8 @@ internal sealed class PassLegalReview(CaseServices services, IOfficers people) :
         long Version
     ) : ITicked
     {
-        /// <summary>He has held each typed basis against the law: it is in force, and articles and range are right. A case with one needs it.</summary>
+        /// <summary>The reviewer has compared each typed basis with the law: it is in force, and its articles and range are correct. Required for a case with a
+        /// typed basis.</summary>
         [FormField("已对照原文：自填的依据有效，条款和幅度无误", Optional = true)]
         public bool ConfirmsTypedBasis { get; init; }
     }

@@ -1,6 +1,7 @@
 namespace Qingjian.Cases.Ordinary.DecisionStage;
 
-/// <summary>Time that the limit to decide does not count, beside suspension, hearing and transfer, which stop it by themselves (办法30 art 57).</summary>
+/// <summary>Periods that do not count towards the time to decide, apart from suspension, hearing and transfer, which pause the clock automatically (办法30 art
+/// 57).</summary>
 internal enum TimeNotCounted
 {
     [Label("监测（检测）")]
@@ -22,7 +23,7 @@ internal enum TimeNotCounted
     Service,
 }
 
-/// <summary>扣除办案时间: from a day on, or for days that are over. Days that two grounds share count once (ruling U5).</summary>
+/// <summary>扣除办案时间: excludes time from a given day onwards, or for a past period. Days covered by two grounds count once (ruling U5).</summary>
 internal sealed class PauseDecision(CaseServices services) : CaseAction<PauseDecision.Request>(services)
 {
     internal sealed record Request(

@@ -9,7 +9,7 @@ internal sealed class ServeDecision(CaseServices services, Rulebook book, FileSt
 
     protected override async Task<Refusal?> Follow(CaseWork work, Paper paper, DateOnly received)
     {
-        // Against what a review body or court decided, the time runs from their own decision.
+        // For a change made by a review body or court, the time to contest runs from that body's own decision.
         await debts.Served(work, received, paper.Id, paper.PrintedOn, contestable: paper.Code != "AMEND-PAY");
         return null;
     }

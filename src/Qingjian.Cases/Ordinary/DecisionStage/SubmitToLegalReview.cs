@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary.DecisionStage;
 /// <summary>提请法制审核 (办法30 art 49).</summary>
 internal sealed class SubmitToLegalReview(CaseServices services) : CaseAction<EmptyRequest>(services)
 {
-    // After the discussion only where a review is still owed.
+    // At the stage of collective discussion, the action is offered only if a legal review is still required.
     protected override async Task<bool> IsOffered(CaseWork work) =>
         work.Case.State != CaseState.Collective
         || (CaseGuards.LegalReviewNeeded(work.Case) is not null && !work.Case.LegalReviewStands())

@@ -30,7 +30,7 @@ internal sealed record CaseDraft(
     /// <summary>The branch that may take the case in its own name today; null where none may.</summary>
     public Agency? Branch { get; init; }
 
-    /// <summary>现场负责人 of the record, who may be the party himself; null where it names none.</summary>
+    /// <summary>现场负责人 of the record, who may be the party itself; null if the record names none.</summary>
     public PersonOnSite? OnSite { get; init; }
 
     /// <summary>The cause of the verdict that the clue came from; null for any other clue.</summary>
@@ -42,13 +42,13 @@ internal sealed record CaseDraft(
     /// <summary>立案理由, for the officer to read and change.</summary>
     public string Reason { get; init; } = "";
 
-    /// <summary>What the party, the facts and the cause were taken from, in words; empty for what has to be entered.</summary>
+    /// <summary>Where the party, the facts and the cause were taken from, in words; empty for a value that has to be entered.</summary>
     public DraftSources Sources { get; init; } = new("", "", "");
 
     /// <summary>Answers of the interviews that name a time. The act may have begun before the visit.</summary>
     public IReadOnlyList<string> SaidOfDays { get; init; } = [];
 
-    /// <summary>That of the clue, e.g. water.</summary>
+    /// <summary>The environmental element of the clue, e.g. water.</summary>
     public string Element { get; init; } = "";
 
     /// <summary>Last Beijing day to decide on the filing; null while the calendar does not reach.</summary>
@@ -73,7 +73,7 @@ internal sealed record CauseChoice(
     string Trust
 );
 
-/// <summary>Gathers a case from where its facts already lie: clue, sealed inspection record, registry.</summary>
+/// <summary>Assembles a case from the places that already hold its facts: the clue, the sealed inspection record and the registry.</summary>
 internal sealed partial class CaseOrigin(
     MattersDb db,
     FileStore files,
@@ -91,10 +91,10 @@ internal sealed partial class CaseOrigin(
 
     public Task<CaseDraft> Draft(Clue clue, CancellationToken ct) => Draft(clue, [], ct);
 
-    /// <summary>The draft of a clue together with others on the same matter, whose days and words it takes in.</summary>
+    /// <summary>Builds the draft of a clue together with other clues on the same matter, merging their dates and text.</summary>
     public Task<CaseDraft> Draft(Clue clue, IReadOnlyList<Clue> along, CancellationToken ct) => Draft(clue, along, null, ct);
 
-    /// <summary>The same with the last Beijing day of the act as an officer gives it; null takes that of the clues.</summary>
+    /// <summary>Builds the draft with the last Beijing day of the act that an officer entered; null takes the day from the clues.</summary>
     public async Task<CaseDraft> Draft(Clue clue, IReadOnlyList<Clue> along, DateOnly? actTo, CancellationToken ct)
     {
         List<Clue> all = [.. along.Prepend(clue).OrderBy(each => each.FactFrom ?? each.FoundAt)];
@@ -103,7 +103,7 @@ internal sealed partial class CaseOrigin(
         var ordered = order is null ? null : OrderWording.RowOf(order, book);
         var (party, partyFrom) = await Entered(clue, record, order, ct);
         var found = BeijingTime.DayOf(clue.FoundAt);
-        // The day of a complaint is no day of the act.
+        // The date of a complaint is not a date of the act.
         var first = all.Min(each =>
             record is not null && each is { SourceCode: "public_complaint", FactFrom: null } ? BeijingTime.DayOf(record.StartedAt) : FirstDay(each)
         );
@@ -111,13 +111,13 @@ internal sealed partial class CaseOrigin(
         if (actTo is { } last)
             (first, to) = (last < first ? last : first, last);
         var facts = Facts(all, record, dated: false);
-        // What was noted in passing gives way to the signed record, and a grid worker establishes nothing.
+        // The signed record takes precedence over a sighting, and a grid worker's report establishes no facts.
         var (ids, recorded) = (all.ConvertAll(each => each.Id), record is not null);
         var impressions = await db.Set<Sighting>()
             .Where(each => ids.Contains(each.ClueId!) && (recorded || each.ByGridWorker))
             .Select(each => each.ClueId)
             .ToListAsync(ct);
-        // The suspicion of a model or a tracing gives way to the record too, and tables that disagree establish nothing.
+        // The record also takes precedence over a suspicion from a model or a tracing, and a mismatch between tables establishes no facts.
         var established = all.FindAll(each =>
             each is { SourceCode: not "public_complaint", SourceSubcode: not ("grid" or Clue.CrossChecked) }
             && !(recorded && IsHearsay(each))
@@ -166,11 +166,11 @@ internal sealed partial class CaseOrigin(
         };
     }
 
-    /// <summary>The clues on the same matter that go into the one case: all, unless the officer leaves their days out.</summary>
+    /// <summary>Lists the clues on the same matter that go into the same case: all, except those outside the dates that the officer entered.</summary>
     public async Task<IReadOnlyList<Clue>> Along(Clue clue, DateOnly? from, DateOnly? to, CancellationToken ct) =>
         (await db.ConfirmedWith(clue, ct)).FindAll(other => Within(other, from ?? DateOnly.MinValue, to ?? DateOnly.MaxValue));
 
-    /// <summary>Whether a clue speaks of these Beijing days. One that names no days of its own does.</summary>
+    /// <summary>Whether a clue's period overlaps these Beijing days. A clue without its own period always does.</summary>
     private static bool Within(Clue clue, DateOnly from, DateOnly to) => LastDay(clue) is not { } last || (FirstDay(clue) <= to && last >= from);
 
     private static DateOnly FirstDay(Clue clue) => BeijingTime.DayOf(clue.FactFrom ?? clue.FoundAt);
@@ -219,7 +219,7 @@ internal sealed partial class CaseOrigin(
         bool Compared(int at) => at == 0 && clue is { SourceSubcode: Clue.CrossChecked, Origin: not null };
     }
 
-    /// <summary>The record of a further visit and its photos, numbered on from the pieces that the file has.</summary>
+    /// <summary>Gathers the record of a further visit and its photos, numbered after the existing evidence.</summary>
     public async Task<IReadOnlyList<CaseEvidence>> Evidence(Inspection record, Case caseFile, int before, ProofPoint? point, CancellationToken ct) =>
         Rows(await Pieces(record, caseFile, ct), caseFile, before, point);
 
@@ -238,7 +238,7 @@ internal sealed partial class CaseOrigin(
         public ProofPoint? Point { get; init; }
     }
 
-    // Nobody may have watched a clip yet, so it is said to show a place at a time and no more.
+    // A clip may not have been watched yet, so its description claims only that it shows a place at a time.
     private async Task<IEnumerable<Piece>> Clips(IEnumerable<Clue> clues, Case caseFile, CancellationToken ct)
     {
         List<KeptClip> kept = [];
@@ -350,7 +350,7 @@ internal sealed partial class CaseOrigin(
             ? branch.AsAgency(await agencies.For(division, ct))
             : null;
 
-    // The record of this clue's own visit; one that was not visited for itself takes what its thread has.
+    // Finds the record of this clue's own visit. A clue without its own visit uses the latest record of its thread.
     private async Task<Inspection?> Record(Clue clue, CancellationToken ct) =>
         await db
             .Inspections.AsNoTracking()
@@ -358,7 +358,7 @@ internal sealed partial class CaseOrigin(
             .OrderByDescending(i => i.SealedAt)
             .FirstOrDefaultAsync(ct);
 
-    /// <summary>The party as it was last entered, and where that was.</summary>
+    /// <summary>The party as it was last entered, and the sources that it was taken from.</summary>
     public async Task<(Party Party, string From)> Entered(Clue clue, Inspection? record, SiteOrder? order, CancellationToken ct)
     {
         var enterprise = clue.EnterpriseId is { } id ? await sources.Enterprise(id, ct) : null;
@@ -369,7 +369,7 @@ internal sealed partial class CaseOrigin(
         Take(NotedParty.Of(record?.Content));
         if (order is not null && Take(await NotedParty.Of(db, order, ct)))
             origins.Add($"责令改正决定书（{order.Number}）");
-        // A sighting can be corrected, so it holds unless the clue or a later visit names somebody else.
+        // A sighting can be corrected, so it applies unless the clue or a later visit names somebody else.
         var seen = await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.ClueId == clue.Id, ct);
         if (seen is not null && (record?.NotebookId == seen.NotebookId || party.Name == seen.PartyName || party.LegalRepresentative == seen.PartyName))
             if (Take(NotedParty.Of(seen)) && record is null)
@@ -392,7 +392,7 @@ internal sealed partial class CaseOrigin(
                 .FirstOrDefaultAsync(ct)
             : null;
 
-    // It says what is on file. Whether the four conditions are met, the officer ticks.
+    // The reason states only what is on file. The officer ticks whether the four conditions are met.
     private static string Reason(Clue clue, Inspection? record, SiteOrder? order) =>
         record is null
             ? $"根据线索（{clue.Number}），当事人涉嫌违法，建议立案调查。"
@@ -424,17 +424,18 @@ internal sealed partial class CaseOrigin(
             )
         : new(PartyKind.Person, clue.Target, null, null, clue.Place, null);
 
-    // A verdict speaks of values; the act that is punished is the discharge.
+    // A verdict describes measured values, but the punishable act is the discharge.
     private static string Discharge(Clue clue) =>
         clue is { VerdictIds.Count: > 0, OutletName: { } outlet, Element: "water" or "air" }
             ? $"通过{(outlet.Split(' ', 2) is [var code, var name] ? $"{name}（{code}）" : outlet)}排放{(clue.Element == "water" ? "废水" : "废气")}，"
             : "";
 
-    // The sentence of the verdict and what the officers saw: both as they stand. A complaint's words only suggest causes: nobody has established them.
+    // Joins the verdict's sentence and the officers' findings, both unchanged. A complaint's text is used only to suggest causes, because nobody has verified
+    // it.
     private static string Facts(List<Clue> clues, Inspection? record, bool dated)
     {
         var seen = FoundFacts.Of(record?.Content.Violation ?? "", record?.Checklist);
-        // Officers who found what a clue says leave its words standing in the record.
+        // Officers who confirm a clue leave its text in the record, so that text is not repeated.
         var unsaid = clues
             .Select(clue => FoundFacts.Of(clue.Content, record?.Checklist))
             .Distinct()
@@ -446,7 +447,7 @@ internal sealed partial class CaseOrigin(
 
     private IReadOnlyList<string> Suggested(Clue clue, Inspection? record, string facts, DateOnly actDay)
     {
-        // What the facts leave no doubt of, what the numbers and the checklist say, and then whatever else the facts point to.
+        // The order is: causes that clearly match the facts, causes from the measured values and the checklist, then other matches of the facts.
         var hits = book.Causes(actDay).Search(facts, clue.Element, actDay);
         var codes = hits.Where(hit => hit.Sure).Select(hit => hit.Row.Code).Append(Exceeded(clue)).OfType<string>().ToList();
         if (record?.Checklist is { } list)

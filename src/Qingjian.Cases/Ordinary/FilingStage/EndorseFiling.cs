@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary.ResponsiblePersons;
 
 namespace Qingjian.Cases.Ordinary.FilingStage;
 
-/// <summary>签署机构意见: the head of the unit says what he thinks of a proposed filing, and it goes on to the agency head.</summary>
+/// <summary>签署机构意见: the head of the unit gives an opinion on a proposed filing, which then goes to the agency head.</summary>
 internal sealed class EndorseFiling(CaseServices services) : CaseAction<EndorseFiling.Request>(services)
 {
     internal sealed record Request(
@@ -11,7 +11,8 @@ internal sealed class EndorseFiling(CaseServices services) : CaseAction<EndorseF
         [FormField("对责任人员的立案一并签署", Optional = true)] bool Linked = false
     ) : IRequest;
 
-    /// <summary>Whether the proposal lies before him. One that was stored before the step, or before his post was filled, does too.</summary>
+    /// <summary>Whether the proposal awaits the unit head's opinion. That includes a proposal stored before this step existed, or before the post was
+    /// filled.</summary>
     public static bool Open(Case caseFile) =>
         caseFile.Filing.Unit?.Standing is null or UnitStanding.Asked or UnitStanding.NoPost || UnitOpinion.IsOwedAfterFiling(caseFile);
 

@@ -9,16 +9,16 @@ internal sealed record Filing(string Reason, FilingConditions Conditions, string
     public string? DecidedByName { get; init; }
     public DateTimeOffset? DecidedAt { get; init; }
 
-    /// <summary>Null in a case that was stored before the head of the unit had his step, or imported.</summary>
+    /// <summary>Null for an imported case, or one stored before the unit head's step existed.</summary>
     public UnitOpinion? Unit { get; init; }
 
     /// <summary><see cref="Violation.Title"/> of the violation that it was filed for.</summary>
     public string? ActTitle { get; init; }
 
-    /// <summary><see cref="Violation.CauseKey"/> of the same.</summary>
+    /// <summary><see cref="Violation.CauseKey"/> of the violation that the case was filed for.</summary>
     public string? CauseKey { get; init; }
 
-    /// <summary>Why it is not about the act of other cases that look alike.</summary>
+    /// <summary>Why this case concerns a different act from other cases that look similar.</summary>
     public IReadOnlyList<AnotherAct> OtherActs { get; init; } = [];
 }
 
@@ -28,7 +28,7 @@ internal sealed record Filing(string Reason, FilingConditions Conditions, string
 /// <param name="WithinLimitation">未超过追责期限.</param>
 internal sealed record FilingConditions(bool PrimaFacie, bool Punishable, bool OwnJurisdiction, bool WithinLimitation)
 {
-    /// <summary>What the act did; decides how long it may be punished.</summary>
+    /// <summary>The harm that the act caused, which decides the limitation period.</summary>
     public HarmDone Harm { get; init; }
 }
 

@@ -54,7 +54,7 @@ internal static class FilingRules
 }
 
 /// <summary>The officers who are to take up a case, or to punish on the spot.</summary>
-/// <param name="Ids">As they were named; one may be empty or stand twice.</param>
+/// <param name="Ids">The ids as entered; an id may be empty or occur twice.</param>
 internal sealed record NamedOfficers(
     MattersDb Db,
     IOfficers Register,
@@ -90,7 +90,7 @@ internal sealed record NamedOfficers(
         },
     ];
 
-    /// <summary>Their roles in the case, once the rules hold.</summary>
+    /// <summary>Builds the officers' roles in the case. Call it only after the rules have passed.</summary>
     public async Task<List<CaseRole>> Roles() =>
         (await Found()).ConvertAll(each => new CaseRole(each.PersonId, each.Name, CaseRoleKind.Investigator, each.CertificateNumber, each.JobTitle, Db.Today));
 

@@ -8,11 +8,11 @@ internal static class ImportedCase
 
     public static bool NotifiedElsewhere(this Case caseFile) => caseFile.Notice is { PaperId: Elsewhere.Id };
 
-    /// <summary>It came in closed, so there is nothing to do but to correct it.</summary>
+    /// <summary>Whether the case was already closed when imported, so that it can only be corrected.</summary>
     public static bool ClosedElsewhere(this Case caseFile) => caseFile is { ImportedOn: not null, Closing.PaperId: Elsewhere.Id };
 
-    /// <summary>It was investigated elsewhere and is decided here: its officers enter evidence, basis and weighing of the paper file, for the next papers
-    /// are made of them.</summary>
+    /// <summary>Whether the case was investigated elsewhere and is decided here. Its officers enter the evidence, basis and assessment from the paper file,
+    /// because the next papers are built from them.</summary>
     public static bool TakesPaperFile(this Case caseFile) =>
         caseFile is { Report.PaperId: Elsewhere.Id, Notice: null or { PaperId: Elsewhere.Id } } && CaseStateMachine.Undecided.Contains(caseFile.State);
 }

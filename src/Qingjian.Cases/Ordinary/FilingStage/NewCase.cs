@@ -6,10 +6,10 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Cases.Ordinary.FilingStage;
 
-/// <summary>Makes a case of a clue and of what the officer entered, for the proposal and for its preview alike. It stores nothing.</summary>
+/// <summary>Builds a case from a clue and the officer's input, for both the proposal and its preview. It stores nothing.</summary>
 internal sealed class NewCase(MattersDb db, CausePicks picks, CaseLaw law)
 {
-    /// <summary>The case without its cause, which <see cref="Rest"/> gives it.</summary>
+    /// <summary>Builds the case without its cause, which <see cref="Rest"/> adds.</summary>
     public Case Of(Clue clue, CaseDraft draft, ProposeFiling.Request request, Party party, Agency agency, IEnumerable<CaseRole> officers) =>
         new()
         {
@@ -41,8 +41,8 @@ internal sealed class NewCase(MattersDb db, CausePicks picks, CaseLaw law)
             CreatedAt = db.Now,
         };
 
-    /// <summary>Gives it cause and title, and the tier that was asked for as its basis where that takes nothing further.</summary>
-    /// <returns>Why the basis is left to the investigation, as a sentence; empty where it is not, or none was asked for.</returns>
+    /// <summary>Sets the cause and title, and makes the requested tier the legal basis if that needs no further findings.</summary>
+    /// <returns>A sentence explaining why the basis is left to the investigation; empty if the basis was set or none was requested.</returns>
     public Outcome<string> Rest(Case caseFile, ProposeFiling.Request request)
     {
         if (!picks.Settle(caseFile.Violations()[0], request, caseFile.Division).Try(out var one, out var why))

@@ -39,10 +39,10 @@ internal sealed class ProposeFiling(
         DateOnly? ActTo
     ) : IPicksCause
     {
-        /// <summary>The branch of the place takes it in its own name, not in that of its bureau.</summary>
+        /// <summary>Whether the local branch files the case in its own name rather than in its bureau's.</summary>
         public bool OwnName { get; init; }
 
-        /// <summary>Null takes the party of the register or the record, and leaves its kind unsaid.</summary>
+        /// <summary>Null takes the party from the register or the record, and leaves its kind unspecified.</summary>
         public PartyInput? Party { get; init; }
 
         /// <inheritdoc/>
@@ -54,10 +54,10 @@ internal sealed class ProposeFiling(
         /// <inheritdoc/>
         public TypedBasis? TypedBasis { get; init; }
 
-        /// <summary>Those who get a case of their own with it (双罚).</summary>
+        /// <summary>The responsible persons who each get a case of their own with this filing (双罚).</summary>
         public ResponsibleChoice? Responsible { get; init; }
 
-        /// <summary>Why it is not the act of the cases that the preview names as likely doubles.</summary>
+        /// <summary>Why this is a different act from the cases that the preview lists as likely duplicates.</summary>
         [FormField(OneFine.Label, MaxLength = 500, Optional = true)]
         public string? AnotherAct { get; init; }
     }
@@ -110,7 +110,7 @@ internal sealed class ProposeFiling(
         return TypedResults.Created($"/api/cases/{caseFile.Id}", CaseDone.Of(caseFile, done.Work));
     }
 
-    // The case of a clue, which begins with the clue's own act.
+    // Creates the case of a clue, as part of the action on that clue.
     private async Task<Outcome<string>> Begin(Clue entity, Request request, UnitOfWork work)
     {
         var along = await origin.Along(entity, request.ActFrom, request.ActTo, work.Cancellation);

@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.Law;
 
 namespace Qingjian.Cases.Ordinary.FilingStage;
 
-/// <summary>重新提请立案: an officer mends a proposal that the head of the unit sent back.</summary>
+/// <summary>重新提请立案: an officer revises a proposal that the head of the unit sent back.</summary>
 internal sealed class ResubmitFiling(CaseServices services, CausePicks picks, CaseLaw law, UnitHeads heads) : CaseAction<ResubmitFiling.Request>(services)
 {
     /// <summary>What is left out stays as it is.</summary>
@@ -58,7 +58,7 @@ internal sealed class ResubmitFiling(CaseServices services, CausePicks picks, Ca
             ActTo = request.ActTo ?? was.ActTo,
             Harm = request.Harm ?? was.Harm,
         };
-        // The facts of a daily fine are counted, not typed.
+        // The facts of a daily fine are calculated, not typed.
         if (caseFile.Daily is null && (await work.Check([FilingRules.InTime], (law, mended)) ?? await work.Find(picks, mended, request)) is { } why)
             return why;
         if (caseFile.Daily is null && !law.Stands(caseFile.Violations()[0], work.Today))

@@ -2,11 +2,11 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Cases.Ordinary.FilingStage;
 
-/// <summary>The clues end where their case begins or is refused; the clock stops with them.</summary>
+/// <summary>Ends the clues of a case when its filing is approved or refused, and stops the filing clock.</summary>
 internal static class SettleClue
 {
     /// <typeparam name="TAction">What becomes of the clue.</typeparam>
-    /// <returns>Why the clue may not go that way; null when it did.</returns>
+    /// <returns>The refusal of the action on a clue; null on success.</returns>
     public static async Task<Refusal?> Settle<TAction>(this CaseWork work, string opinion, string result)
         where TAction : EntityAction<Clue, FilingDecision>
     {

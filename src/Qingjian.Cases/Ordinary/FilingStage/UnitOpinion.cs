@@ -6,16 +6,16 @@ internal sealed record UnitOpinion(UnitStanding Standing)
     /// <summary>The approval is in no inbox meanwhile. False where a head of the unit may approve the filing himself.</summary>
     public bool Holds { get; init; }
 
-    /// <summary>His opinion, or why he sent the proposal back.</summary>
+    /// <summary>The unit head's opinion, or the reason for sending the proposal back.</summary>
     public string? Text { get; init; }
     public string? ById { get; init; }
     public string? ByName { get; init; }
     public DateTimeOffset? At { get; init; }
 
-    /// <summary>It is due and not given.</summary>
+    /// <summary>Whether the opinion is required and has not been given.</summary>
     public bool Lacking() => Standing is UnitStanding.Asked or UnitStanding.SentBack;
 
-    /// <summary>An earlier version let the filing be approved without it, and the case is not decided yet.</summary>
+    /// <summary>Whether an earlier version allowed the filing to be approved without the opinion, and the case is still undecided.</summary>
     public static bool IsOwedAfterFiling(Case caseFile) => caseFile.Filing.Unit?.Lacking() == true && CaseStateMachine.Undecided.Contains(caseFile.State);
 }
 
@@ -25,20 +25,20 @@ internal enum UnitStanding
     SentBack,
     Given,
 
-    /// <summary>He proposed the filing himself.</summary>
+    /// <summary>The unit head proposed the filing.</summary>
     Proposer,
 
-    /// <summary>He approved it himself.</summary>
+    /// <summary>The unit head approved the filing.</summary>
     Approver,
 
     /// <summary>Nobody holds such a post for the place.</summary>
     NoPost,
 }
 
-/// <summary>Knows whether a filing has a head of the unit to wait for. Whoever dispatches the tasks of a place is one.</summary>
+/// <summary>Determines whether a filing must wait for a unit head. Anybody who dispatches the tasks of a place counts as one.</summary>
 internal sealed class UnitHeads(IPostHolders holders)
 {
-    /// <summary>With a proposal, and with one that is made again.</summary>
+    /// <summary>Requests the unit's opinion when a filing is proposed or resubmitted.</summary>
     public async Task Ask(Case caseFile, Caller proposer, CancellationToken ct)
     {
         var heads = await holders.HoldingIn(Permission.DispatchTasks, caseFile.Division, ct);
@@ -55,14 +55,14 @@ internal sealed class UnitHeads(IPostHolders holders)
         caseFile.Filing = caseFile.Filing with { Unit = unit };
     }
 
-    /// <summary>The same for the cases that began with an act.</summary>
+    /// <summary>Asks for the unit's opinion on the cases that an action has created.</summary>
     public async Task AskForNew(UnitOfWork work)
     {
         foreach (var caseFile in work.Created.OfType<Case>().Where(each => each is { State: CaseState.Filing, Filing.Unit: null }).ToList())
             await Ask(caseFile, work.Caller, work.Cancellation);
     }
 
-    /// <summary>The step as it stands for the caller who decides on the filing now: posts may have changed since the proposal.</summary>
+    /// <summary>The current state of the opinion for the caller who decides on the filing, because posts may have changed since the proposal.</summary>
     public async Task<UnitOpinion?> AtDecision(CaseWork work)
     {
         if (work.Case.Filing.Unit is not { } unit || !unit.Lacking())
@@ -102,7 +102,7 @@ internal sealed class UnitHeads(IPostHolders holders)
             Lasts = true,
         };
 
-    // Whoever approves the filing and heads the unit stands for both. Later only the absence of the post excuses it.
+    // Somebody who approves the filing and also heads the unit acts in both roles. After the filing, only the absence of the post excuses a missing opinion.
     private async Task<UnitOpinion?> Asked(CaseWork work) =>
         await AtDecision(work) is var now && now is { Standing: UnitStanding.Approver } && work.Case.State != CaseState.Filing ? work.Case.Filing.Unit : now;
 }

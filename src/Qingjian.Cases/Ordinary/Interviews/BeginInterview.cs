@@ -4,10 +4,10 @@ using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Cases.Ordinary.Interviews;
 
-/// <summary>制作询问笔录: the two officers of the case begin one, with the questions that open every interview and no answer.</summary>
+/// <summary>制作询问笔录: the two officers of the case begin an interview record, with the standard opening questions and no answers yet.</summary>
 internal sealed class BeginInterview(CaseServices services, QuestionBanks banks) : CaseAction<BeginInterview.Request>(services)
 {
-    // Certificates, rights and duties, and who he is.
+    // The opening questions cover the certificates, the rights and duties, and the person's identity.
     private const int OpeningQuestions = 3;
 
     internal sealed record Request(
@@ -33,7 +33,7 @@ internal sealed class BeginInterview(CaseServices services, QuestionBanks banks)
         return null;
     }
 
-    // What the cases of the act and the record of the visit already say of somebody of this name. The officers can change it all.
+    // Prefills the details that the related cases and the inspection record hold about a person of this name. The officers can change all of them.
     private static async Task<InterviewText> Known(CaseWork work, string name)
     {
         var (caseFile, key) = (work.Case, UserInput.NameKey(name));

@@ -40,7 +40,7 @@ internal sealed class CaseInterview : SubProcedure, IStateful<InterviewState>
         };
 }
 
-/// <summary>What is typed; empty until then.</summary>
+/// <summary>The typed text of an interview; each field is empty until it is entered.</summary>
 internal sealed record InterviewText
 {
     public string Person { get; init; } = "";
@@ -75,7 +75,7 @@ internal enum InterviewState
     Dropped,
 }
 
-/// <summary>Decides which kind of evidence his words are (办法30 art 26).</summary>
+/// <summary>Decides which kind of evidence the interviewee's answers are (办法30 art 26).</summary>
 internal enum InterviewedAs
 {
     [Label("当事人，或者其法定代表人、负责人、受委托人")]

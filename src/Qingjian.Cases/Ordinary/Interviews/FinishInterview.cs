@@ -6,7 +6,7 @@ using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Ordinary.Interviews;
 
-/// <summary>定稿: the text is whole and stays as it is printed. Its check code tells a signed sheet from an earlier print.</summary>
+/// <summary>定稿: checks that the text is complete and freezes it for printing. A check code distinguishes the signed sheet from an earlier print.</summary>
 internal sealed class FinishInterview(CaseServices services) : SubProcedureAction<CaseInterview, EmptyRequest>(services)
 {
     private const int CodeLength = 12;

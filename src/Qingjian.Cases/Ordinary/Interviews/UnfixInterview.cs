@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Ordinary.Interviews;
 
-/// <summary>退回修改, where the person wants something put right before he signs, or 作废: the printed sheet no longer counts.</summary>
+/// <summary>退回修改, if the interviewee wants a correction before signing, or 作废. In both cases the printed sheet becomes invalid.</summary>
 internal sealed class UnfixInterview(CaseServices services) : SubProcedureAction<CaseInterview, ReasonRequest>(services)
 {
     protected override Task<Refusal?> Guard(CaseInterview procedure, CaseWork work) => work.Check([CaseRules.Handler]);

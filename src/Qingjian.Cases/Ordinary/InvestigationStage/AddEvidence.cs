@@ -7,7 +7,7 @@ internal sealed class AddEvidence(CaseServices services) : CaseAction<AddEvidenc
     /// <param name="FileId">Stored file.</param>
     /// <param name="MonitoringReport">Whether it is a monitoring report, whose result the party must be told.</param>
     /// <param name="ResultToldOn">Day the party was told.</param>
-    /// <param name="Point">What of the case it proves; null leaves that to its kind.</param>
+    /// <param name="Point">The point of the case that it proves; null if its kind implies the point.</param>
     internal sealed record Request(
         [FormField("证据种类")] EvidenceKind Kind,
         [FormField("名称")] string Name,

@@ -4,14 +4,14 @@ using Qingjian.Cases.Ordinary.Law;
 
 namespace Qingjian.Cases.Ordinary.InvestigationStage;
 
-/// <summary>增列违法行为 (办法30 art 55): a further violation of the same party, to be told and decided together with the others.</summary>
+/// <summary>增列违法行为 (办法30 art 55): adds a further violation of the same party, to be notified and decided together with the others.</summary>
 internal sealed class AddViolation(CaseServices services, CaseLaw law, CausePicks picks) : CaseAction<AddViolation.Request>(services)
 {
     private const int Max = 10;
 
     /// <param name="CauseCode">V-code of the catalogue.</param>
     /// <param name="ActFrom">First Beijing day of the act.</param>
-    /// <param name="ActTo">Its last; the law is chosen by it.</param>
+    /// <param name="ActTo">Last Beijing day of the act, which determines the applicable law.</param>
     /// <param name="FoundOn">Beijing day on which it was discovered.</param>
     internal sealed record Request(
         [FormField("案由（违法行为）")] string CauseCode,

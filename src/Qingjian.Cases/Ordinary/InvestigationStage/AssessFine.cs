@@ -24,10 +24,10 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ca
         long Version
     ) : IRequest, IHasReason
     {
-        /// <summary>Why the amount is not the table's; null takes <see cref="Reason"/> for it.</summary>
+        /// <summary>Why the amount differs from the table's; null uses <see cref="Reason"/>.</summary>
         public string? Deviation { get; init; }
 
-        /// <summary>Why the amount stands out from like cases, where it does.</summary>
+        /// <summary>Why the amount stands out from similar cases, if it does.</summary>
         public string? OutlierReason { get; init; }
 
         /// <summary>Number of the violation; null is the first.</summary>
@@ -38,7 +38,7 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ca
 
     private sealed record Weighed(CaseWork Work, Violation One, Request Ask, List<CaseGround> Grounds)
     {
-        // 处罚法 art 32 orders it whether or not anybody has made a table (art 34).
+        // 处罚法 art 32 requires mitigation whether or not a discretion table exists (art 34).
         public bool MitigatedByHand => Ask is { Adjustment: AdjustmentKind.Mitigated, TableId: null };
     }
 
@@ -92,7 +92,7 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ca
             Field = "adjustment",
         },
         OfBasis(BasisRules.NotOverLighter),
-        // Which law is lighter is shown once the fine is weighed, and the report waits for it.
+        // Which law is lighter becomes clear only once the fine is assessed, and the report waits for that.
         OfBasis(BasisRules.NotOlderHeavier.When(it => it.Compared?.Applies == LawApplied.Neither)),
         HighestFine.Reasoned.For<Weighed>(it => (it.One.Law!, it.Ask.Confirmed, it.Ask.Choices.Count > 0 ? null : it.Ask.Reason)),
     ];
@@ -218,7 +218,7 @@ internal sealed class AssessFine(CaseServices services, IWeighing weighing) : Ca
                 : table?.Rule.Document,
         };
 
-    /// <summary>The choices as a table takes them.</summary>
+    /// <summary>Groups the choices by factor, as a table expects them.</summary>
     public static Dictionary<string, IReadOnlyList<string>> ByFactor(IReadOnlyList<Choice> choices) =>
         choices.GroupBy(c => c.FactorId).ToDictionary(g => g.Key, g => (IReadOnlyList<string>)[.. g.Select(c => c.OptionId)]);
 

@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Ordinary.InvestigationStage;
 
-/// <summary>开始调查: two officers whose certificates hold that day declare that nothing asks them to withdraw (办法30 arts 6, 10; 处罚法 art 42).</summary>
+/// <summary>开始调查: two officers whose certificates are valid that day declare that they have no reason for recusal (办法30 arts 6, 10; 处罚法 art 42).</summary>
 internal sealed class BeginInvestigation(CaseServices services) : CaseAction<BeginInvestigation.Request>(services)
 {
     /// <param name="NoConflict">Neither officer has a reason to withdraw.</param>

@@ -3,16 +3,16 @@ using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Ordinary.InvestigationStage;
 
-/// <summary>An item of a list of leniency whose conditions the officers have shown in a case, as the list worded it then.</summary>
+/// <summary>An item of a leniency list whose conditions the officers have established in a case, in the list's wording at that time.</summary>
 internal sealed class CaseGround : IDivisionScoped
 {
-    /// <summary>Stands for the item where a decision without penalty names none.</summary>
+    /// <summary>The item id used if a decision without a penalty names no item.</summary>
     public const string Unlisted = "unlisted";
 
     public required string Id { get; init; }
     public required string CaseId { get; init; }
 
-    /// <summary>Number of the violation that it is shown for.</summary>
+    /// <summary>Number of the violation for which the item is established.</summary>
     public int Violation { get; set; } = 1;
     public required string Division { get; init; }
     public required string ItemId { get; init; }
@@ -21,7 +21,7 @@ internal sealed class CaseGround : IDivisionScoped
     public required string Article { get; init; }
     public IReadOnlyList<ConditionShown> Conditions { get; init; } = [];
 
-    /// <summary>By how much it lowers the computed fine; null where the table's bound holds.</summary>
+    /// <summary>The reduction of the calculated fine; null if the table's limit applies.</summary>
     public FineCut? Cut { get; init; }
     public required string ByName { get; init; }
     public DateTimeOffset At { get; init; }
@@ -33,14 +33,14 @@ internal sealed class CaseGround : IDivisionScoped
 
     public bool Lowers() => Kind is LeniencyKind.Lighter or LeniencyKind.Mitigated;
 
-    /// <summary>As a paper says it.</summary>
+    /// <summary>Describes the ground in the wording of a paper.</summary>
     public string Said() => $"{string.Join('，', Conditions.Select(each => each.Text))}，符合{CaseText.Article(Article)}规定的{Kind.InChinese()}情形";
 
-    /// <summary>Those of the case that is acted on, oldest first; changes to them are kept with the act.</summary>
+    /// <summary>The grounds of the case that the action is on, oldest first; changes to them are saved with the action.</summary>
     public static Task<List<CaseGround>> Of(CaseWork work) =>
         work.Db.Set<CaseGround>().Where(each => each.CaseId == work.Case.Id).OrderBy(each => each.At).ToListAsync(work.Cancellation);
 
-    /// <summary>Those of one of its violations.</summary>
+    /// <summary>The grounds of one violation of the case.</summary>
     public static async Task<List<CaseGround>> Of(CaseWork work, Violation one) => (await Of(work)).FindAll(each => each.Violation == one.Number);
 
     /// <summary>Numbers of the violations of a case that meet an item of pardon.</summary>
@@ -51,14 +51,14 @@ internal sealed class CaseGround : IDivisionScoped
                 .Select(each => each.Violation),
         ];
 
-    /// <summary>The items of pardon among them as sentences of a paper; empty without any.</summary>
+    /// <summary>Describes the pardon items among the grounds as sentences for a paper; empty if there are none.</summary>
     public static string Pardoning(Case caseFile, IEnumerable<CaseGround> grounds) =>
         string.Concat(grounds.Where(each => each.Pardons() && each.ItemId != Unlisted).Select(each => $"{caseFile.About(each.Violation, each.Said())}。"));
 
-    /// <summary>Shares do not add up: of several the one holds that goes furthest.</summary>
+    /// <summary>Reductions are not cumulative: only the largest applies.</summary>
     public static FineCut? CutOf(IEnumerable<CaseGround> grounds) => grounds.Select(each => each.Cut).OfType<FineCut>().MaxBy(cut => cut.Most);
 
-    /// <summary>Notes which of them a decision rests on.</summary>
+    /// <summary>Marks the grounds on which a decision is based.</summary>
     public static async Task Decided(CaseWork work, Decision decision)
     {
         var (penalty, violations) = (decision.Penalty, work.Case.Violations());

@@ -2,7 +2,7 @@ using static Qingjian.Cases.Ordinary.CaseState;
 
 namespace Qingjian.Cases.Ordinary.InvestigationStage;
 
-/// <summary>The order that the law gives the steps of a case, for an act that is tried in a state that does not allow it.</summary>
+/// <summary>Explains the legal order of a case's steps when an action is attempted in a state that does not allow it.</summary>
 internal static class CaseOrder
 {
     private const string Rules = "生态环境行政处罚办法";
@@ -10,9 +10,9 @@ internal static class CaseOrder
     // The states that every penalty passes.
     private static readonly CaseState[] Line = [Filed, Investigating, UnderReview, Notified, Decided, Served];
 
-    /// <summary>The steps that were left out, or the one that is behind the case, each with its article.</summary>
+    /// <summary>Names the steps that must come first, or the step that the case has already passed, each with its article.</summary>
     /// <param name="caseFile">The case.</param>
-    /// <param name="starts">The states that allow the act; that of the case is none of them.</param>
+    /// <param name="starts">The states that allow the action; the case is in none of them.</param>
     public static string Why(Case caseFile, IReadOnlyList<CaseState> starts)
     {
         var steps = LeftOut(caseFile, starts.MinBy(start => (!Line.Contains(start), Passed(start)))).ToList();
@@ -39,7 +39,7 @@ internal static class CaseOrder
         };
     }
 
-    // How many states of the line a case has reached that stands in this one; those that end a case count as behind all.
+    // How many states of the main sequence a case in this state has reached. A state that ends a case counts as past all of them.
     private static int Passed(CaseState state) =>
         state switch
         {

@@ -11,7 +11,7 @@ internal sealed record CaseVisit(string TaskId, string TaskNumber, VisitPurpose 
     /// <summary>The sealed record; null until the officers are back.</summary>
     public string? InspectionId { get; init; }
 
-    /// <summary>Whether they found a violation; null until they are back.</summary>
+    /// <summary>Whether the officers found a violation; null until they are back.</summary>
     public bool? Found { get; init; }
 }
 

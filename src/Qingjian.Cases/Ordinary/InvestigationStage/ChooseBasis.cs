@@ -5,7 +5,7 @@ using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Ordinary.InvestigationStage;
 
-/// <summary>选定法律依据 (处罚法 art 37, 从旧兼从轻): every candidate is shown and kept, a person chooses and says why.</summary>
+/// <summary>选定法律依据 (处罚法 art 37, 从旧兼从轻): all candidates are shown and stored, and a person chooses one and gives the reason.</summary>
 internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes statutes) : CaseAction<ChooseBasis.Request>(services)
 {
     /// <param name="Key">Key of the candidate, e.g. V003/code, or V040/code/plan#defied for a further tier.</param>
@@ -13,7 +13,7 @@ internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes s
     /// <param name="Version">Version of the case shown.</param>
     internal sealed record Request(string Key, string Reason, long Version) : IRequest, IHasReason
     {
-        /// <summary>The base in yuan or the number of units, where the chosen fine or that of the other law counts from one.</summary>
+        /// <summary>The base amount in yuan or the number of units, if the chosen fine or the other law's fine is calculated from such a value.</summary>
         public decimal? Counted { get; init; }
 
         /// <summary>违反的条款, where the catalogue knows none, or with <see cref="DutyReason"/> in place of the catalogue's.</summary>
@@ -72,7 +72,7 @@ internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes s
         applied = applied with { Choice = basis, DutyTyped = typed, ConditionWaits = chosen.Terms().Id is null };
         if (work.UnitOfWork.CheckNow([.. BasisRules.Choice, .. BasisRules.Reasons], applied) is { } barred)
             return barred;
-        // A case that ends without a penalty need not lie within the old law, so the report asks for the facts.
+        // A case that ends without a penalty need not fall within the old law, so these facts are not required until the report.
         if (basis.Condition is null)
             basis = basis with { Within = null };
         if (chosen.ViolatedLaw.Length == 0)
@@ -92,7 +92,7 @@ internal sealed class ChooseBasis(CaseServices services, CaseLaw law, Statutes s
         }
         if (work.UnitOfWork.CheckNow([BasisRules.DutyOfActDay], applied with { Choice = basis }) is { } later)
             return later;
-        // An amount that was held against another range says nothing in this one.
+        // An amount that was assessed against a different range is not valid for the new range.
         var anew = one.Assessment is not null && (one.Law?.Range() != basis.Range() || one.Assessment.Confirmed.Yuan > basis.Most());
         caseFile.Put(one with { Law = basis, Assessment = anew ? null : one.Assessment });
         if (one.Law?.Chosen.Key != chosen.Key && caseFile.Follow(one.Number, law, work.Today) is { } twice)

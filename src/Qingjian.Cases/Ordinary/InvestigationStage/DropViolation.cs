@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary.Proof;
 
 namespace Qingjian.Cases.Ordinary.InvestigationStage;
 
-/// <summary>撤回违法行为: an added one is not proven, or gets a case of its own. Those behind it move up; the time line keeps what it was.</summary>
+/// <summary>撤回违法行为: an added violation is not proven, or gets a case of its own. The violations after it move up; the history records what it was.</summary>
 internal sealed class DropViolation(CaseServices services) : CaseAction<DropViolation.Request>(services)
 {
     /// <param name="Violation">Its number, from 2.</param>

@@ -16,7 +16,7 @@ internal enum Exclusion
     Unproven,
 }
 
-/// <summary>排除证据: the piece stays in the file with the reason, and no further paper rests on it.</summary>
+/// <summary>排除证据: the piece stays in the file with the reason, and no later paper relies on it.</summary>
 internal sealed class ExcludeEvidence(CaseServices services) : CaseAction<ExcludeEvidence.Request>(services)
 {
     /// <param name="EvidenceId">The piece.</param>

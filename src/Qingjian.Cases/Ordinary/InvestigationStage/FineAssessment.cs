@@ -19,10 +19,10 @@ internal sealed record FineAssessment(
     DateTimeOffset At
 )
 {
-    /// <summary>The amount lies beyond what the table allows, or nobody's table stands behind it: the heads discuss it first.</summary>
+    /// <summary>Whether the amount exceeds what the table allows, or no table supports it. The heads must then discuss it first.</summary>
     public bool BeyondTable { get; init; }
 
-    /// <summary>Ids of the binding tables that were on offer; null in one that was stored before they were kept.</summary>
+    /// <summary>Ids of the binding tables that were available; null in an assessment stored before this property existed.</summary>
     public IReadOnlyList<string>? OfferedTables { get; init; }
 
     /// <summary>文号 of the document that published the table; null without one.</summary>
@@ -31,29 +31,30 @@ internal sealed record FineAssessment(
     /// <summary>The calculation as one paragraph; null without a table.</summary>
     public string? Paragraph { get; init; }
 
-    /// <summary>The calculation as rows; empty without a table, and in one that was stored before they were kept.</summary>
+    /// <summary>The calculation as rows; empty without a table, and in an assessment stored before this property existed.</summary>
     public IReadOnlyList<FineStep> Steps { get; init; } = [];
 
     /// <summary>Names of the factors that nobody knew, and that count at their mildest (ruling U10).</summary>
     public IReadOnlyList<string> Unknown { get; init; } = [];
 
-    /// <summary>What the file knew of the circumstances then.</summary>
+    /// <summary>The circumstances known from the case file at the time.</summary>
     public IReadOnlyList<Known> Known { get; init; } = [];
 
-    /// <summary>Items of the lists for which it was lowered, as a paper says them.</summary>
+    /// <summary>The leniency items for which the fine was reduced, in the wording of a paper.</summary>
     public IReadOnlyList<string> Grounds { get; init; } = [];
 
-    /// <summary>Why the confirmed amount is not the table's; null where it is.</summary>
+    /// <summary>Why the confirmed amount differs from the table's; null if it does not.</summary>
     public string? Deviation { get; init; }
     public DeviationApproval? Approval { get; init; }
 
-    /// <summary>Percent of the adjustment; null in one that was stored before it was kept.</summary>
+    /// <summary>Percent of the adjustment; null in an assessment stored before this property existed.</summary>
     public decimal? AdjustmentPercent { get; init; }
 
     /// <summary>The same facts under the other law, where the law has changed and a table decides.</summary>
     public OtherWeighing? OtherLaw { get; init; }
 
-    /// <summary>How the amount stood out from like cases, and what the officer said to it; null where it did not, or nothing was said.</summary>
+    /// <summary>How the amount stood out from similar cases, with the officer's explanation in the next property; null if it did not stand out, or no
+    /// explanation was given.</summary>
     public string? Outlier { get; init; }
     public string? OutlierReason { get; init; }
 
@@ -69,6 +70,6 @@ internal sealed record FactorChoice(string FactorId, string FactorName, string O
     /// <summary>Its value in a formula; null in a table of percents.</summary>
     public decimal? Grade { get; init; }
 
-    /// <summary>What the file said to this factor, and to which other grade that led, if so.</summary>
+    /// <summary>What the case file showed about this factor, and the grade that this implied if it differs from the chosen grade.</summary>
     public string? Source { get; init; }
 }

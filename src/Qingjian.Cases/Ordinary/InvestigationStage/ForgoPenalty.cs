@@ -2,10 +2,11 @@ using Qingjian.Cases.Ordinary.Law;
 
 namespace Qingjian.Cases.Ordinary.InvestigationStage;
 
-/// <summary>An officer records why a penalty that the article orders is neither imposed nor referred. Before the report he says so in the report.</summary>
+/// <summary>An officer records why a penalty that the article requires is neither imposed nor referred. During the investigation, the reason is given in the
+/// report instead.</summary>
 internal sealed class ForgoPenalty(CaseServices services, Mandates mandates) : CaseAction<ForgoPenalty.Request>(services)
 {
-    /// <param name="Step">As the file of the case names it among what is ordered.</param>
+    /// <param name="Step">The step's name, as the case file lists it among the required steps.</param>
     /// <param name="Reason">Goes into the form of closing.</param>
     /// <param name="Version">Version of the case shown.</param>
     internal sealed record Request([FormField("不作的处罚")] string Step, [FormField("理由", MaxLength = 2000)] string Reason, long Version) : IRequest, IHasReason;

@@ -2,7 +2,8 @@ using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Cases.Ordinary.InvestigationStage;
 
-/// <summary>Each piece of evidence that names a digest names one that was entered, and with a file that file's.</summary>
+/// <summary>Checks that the digest of each piece of evidence was entered in the evidence log and, if the piece has a file, that it is that file's
+/// digest.</summary>
 internal sealed class KeptCaseEvidence(MattersDb db) : IKeptEvidence
 {
     public Task Check(RowCheck check, CancellationToken ct) =>

@@ -15,7 +15,7 @@ internal sealed class OrderRectification(CaseServices services, CaseLaw law, Quo
         public DateOnly? ReportOn { get; init; }
     }
 
-    // Once the decision is served, only where the breach was found to go on, or the term that the article asks for is still to be set.
+    // Once the decision is served, the action is offered only if the violation was found to continue, or the term that the article requires has not been set.
     protected override Task<bool> IsOffered(CaseWork work) =>
         Task.FromResult(
             work.Case.State is CaseState.Served or CaseState.InExecution or CaseState.Demanded or CaseState.Court or CaseState.Revoked

@@ -3,13 +3,13 @@ using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Ordinary.InvestigationStage;
 
-/// <summary>What the discretion table gives for the same facts under the law on the other side of a change.</summary>
+/// <summary>The fine that the discretion table gives for the same facts under the other law (old or new) when the law has changed.</summary>
 /// <param name="Key">The tier of that law.</param>
 /// <param name="Fine">Null where that law has another table, so that the facts cannot be carried over.</param>
 /// <param name="Steps">The calculation.</param>
 internal sealed record OtherWeighing(string Key, Money? Fine, IReadOnlyList<FineStep> Steps)
 {
-    /// <summary>Null where the law has not changed, or the fine is to be carried to the same place in the other range.</summary>
+    /// <summary>Returns null if the law has not changed, or if the fine is to be mapped to the same relative position in the other range.</summary>
     public static async Task<OtherWeighing?> Of(CaseWork work, IWeighing weighing, Violation one, AssessFine.Request request, FineAssessment own, FineCut? cut)
     {
         if (work.Law.Compared(work.Case, one, work.Today, Imposed.Unknown) is not { Other: { } other, Options.Count: > 0 } || other.Terms().Fine is null)

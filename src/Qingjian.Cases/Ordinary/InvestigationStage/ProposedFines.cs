@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.InvestigationStage;
 /// <summary>分别裁量、合并处罚: each violation has its own fine within its own range, and the party owes their sum.</summary>
 internal static class ProposedFines
 {
-    /// <summary>What must be weighed before these kinds are proposed.</summary>
+    /// <summary>The rules on what must be assessed before these kinds of penalty are proposed.</summary>
     public static readonly Rule<(Penalty Kinds, bool WithFine, Case Case, IReadOnlyList<CaseGround> Grounds)>[] Rules =
     [
         new("no-assessment", "建议罚款的，每项违法行为都已裁量", "生态环境行政处罚办法第四十一条", it =>
@@ -31,7 +31,7 @@ internal static class ProposedFines
 
     private const string NoAssessment = "尚未作裁量，不能建议罚款。请先在“裁量”中计算并确认数额。";
 
-    /// <summary>The penalty with the fines as they were weighed.</summary>
+    /// <summary>Adds the assessed fines to the penalty.</summary>
     public static Penalty With(Penalty kinds, bool withFine, Case caseFile, IReadOnlyList<CaseGround> grounds)
     {
         var all = caseFile.Violations();
@@ -51,7 +51,7 @@ internal static class ProposedFines
     private static IEnumerable<CaseGround> Pardons(Violation one, IEnumerable<CaseGround> grounds) =>
         grounds.Where(each => each.Violation == one.Number && each.Pardons() && each.ItemId != CaseGround.Unlisted);
 
-    // An unweighed one of several that meets an item of pardon goes free.
+    // One of several violations is not punished if it has no assessment and meets a pardon item.
     private static bool Spared(Case caseFile, Violation one, IEnumerable<CaseGround> grounds) =>
         caseFile.Further.Count > 0 && one.Assessment is null && Pardons(one, grounds).Any();
 
@@ -59,9 +59,9 @@ internal static class ProposedFines
         one.Assessment is null
         && (caseFile.Further.Count == 0 || !(one.Unfined() || one.Law?.Chosen.Terms().Fine is { Order: Ordered.May } || Spared(caseFile, one, grounds)));
 
-    /// <summary>The penalty that was told with the fines that the head decides on; each may only stay or fall, and not below its range.</summary>
-    /// <param name="fine">Yuan, for a case with one violation; null keeps what was told.</param>
-    /// <param name="fines">The same for each of several, in their order.</param>
+    /// <summary>Applies the fines that the head decides to the notified penalty. Each fine may only stay or fall, and not below its range.</summary>
+    /// <param name="fine">In yuan, for a case with one violation; null keeps the notified amount.</param>
+    /// <param name="fines">The fine for each of several violations, in their order; null keeps the notified amount.</param>
     public static Outcome<Penalty> Decided(Penalty told, Money? fine, IReadOnlyList<Money?>? fines)
     {
         if (told.Parts is not { } parts)

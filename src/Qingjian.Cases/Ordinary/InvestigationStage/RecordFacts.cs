@@ -18,7 +18,7 @@ internal sealed class RecordFacts(CaseServices services, CausePicks picks) : Cas
         long Version
     ) : IRequest, IPicksCause
     {
-        /// <summary>What the act did; null leaves what was said at filing.</summary>
+        /// <summary>The harm that the act caused; null keeps the value entered at filing.</summary>
         [FormField("危害后果", Optional = true, Hint = "决定追责期限的长短。")]
         public HarmDone? Harm { get; init; }
 

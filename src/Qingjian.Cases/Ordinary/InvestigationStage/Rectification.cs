@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary.InvestigationStage;
 /// <summary>责令改正 (DOC15) with its own clock and re-inspection.</summary>
 internal sealed record Rectification(string PaperId, string Content, DateOnly Due, DateTimeOffset IssuedAt)
 {
-    /// <summary>Of an order that was made on site: the thing that its papers belong to.</summary>
+    /// <summary>For an order that was made on site: id of the entity that its papers belong to.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? SiteOrderId { get; init; }
 

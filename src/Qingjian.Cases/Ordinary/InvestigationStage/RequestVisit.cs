@@ -2,7 +2,8 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Cases.Ordinary.InvestigationStage;
 
-/// <summary>申请再次检查: the handler has a task sent out for the case. It counts as no visit of the year; its record comes back by itself.</summary>
+/// <summary>申请再次检查: an officer of the case requests a field task. It does not count among the year's visits, and its record enters the case
+/// automatically.</summary>
 internal sealed class RequestVisit(CaseServices services, MakeTask maker) : CaseAction<RequestVisit.Request>(services)
 {
     internal sealed record Request(long Version, [FormField("目的")] VisitPurpose Purpose, [FormField("待查事项", MaxLength = 1000)] string Matter) : IRequest;

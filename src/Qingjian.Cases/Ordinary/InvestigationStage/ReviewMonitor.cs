@@ -1,14 +1,14 @@
 namespace Qingjian.Cases.Ordinary.InvestigationStage;
 
-/// <summary>What was found when the monitor behind the data was looked at.</summary>
+/// <summary>The result of reviewing the monitor that produced the data.</summary>
 /// <param name="Document">Its legal and technical review.</param>
-/// <param name="Faults">What is not as the law asks; empty when the data may be used.</param>
-/// <param name="ByName">Who looked.</param>
+/// <param name="Faults">The points that do not meet the legal requirements; empty if the data may be used.</param>
+/// <param name="ByName">Who carried out the review.</param>
 /// <param name="On">Beijing day.</param>
 internal sealed record MonitorReview(string Document, IReadOnlyList<string> Faults, string ByName, DateOnly On);
 
-/// <summary>审核监控设备和记录 (处罚法 art 41): data of a monitor that fails it are excluded. Such a review can be made again, and then
-/// they count again unless it fails too.</summary>
+/// <summary>审核监控设备和记录 (处罚法 art 41): the data of a monitor that fails the review are excluded. The review can be repeated, and the data count again if it then
+/// passes.</summary>
 internal sealed class ReviewMonitor(CaseServices services) : CaseAction<ReviewMonitor.Request>(services)
 {
     internal sealed record Request(
@@ -50,7 +50,7 @@ internal sealed class ReviewMonitor(CaseServices services) : CaseAction<ReviewMo
 
     private static string Why(IEnumerable<string> faults) => $"{Exclusion.Unreviewed.InChinese()}：{string.Join("，", faults)}";
 
-    // With those that the last review excluded, and without those that were excluded on another ground.
+    // Queries the monitoring evidence, including pieces that the last review excluded but not those excluded on another ground.
     private static IQueryable<CaseEvidence> Data(CaseWork work)
     {
         var byReview = Why(work.Case.MonitorReview?.Faults ?? []);

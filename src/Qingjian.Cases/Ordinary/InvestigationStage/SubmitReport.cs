@@ -10,7 +10,7 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
     : CaseAction<SubmitReport.Request>(services)
 {
     /// <param name="Warning">Whether a warning is proposed.</param>
-    /// <param name="WithFine">Whether what was weighed is proposed as a fine; of several violations, the sum.</param>
+    /// <param name="WithFine">Whether the assessed amount is proposed as a fine; for several violations, their sum.</param>
     /// <param name="Other">Further kinds from <see cref="PenaltyKinds"/>.</param>
     /// <param name="OtherBasis">Article for the kinds which the chosen basis does not provide for, e.g. 固体废物污染环境防治法第102条.</param>
     internal sealed record Request(
@@ -51,7 +51,7 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
         /// <summary>Why an element needs no evidence of its own, by its id.</summary>
         public IReadOnlyList<Excuse>? Unproven { get; init; }
 
-        /// <summary>Why it is not the act of the likely doubles that the case shows.</summary>
+        /// <summary>Why this is a different act from the likely duplicates shown on the case.</summary>
         [FormField(OneFine.Label, MaxLength = 500, Optional = true)]
         public string? AnotherAct { get; init; }
 
@@ -236,7 +236,7 @@ internal sealed class SubmitReport(CaseServices services, CaseLaw law, Mandates 
     private List<string> Unprovided(Proposal it) =>
         [.. Kinds(it.Penalty).Where(kind => !it.Case.Punished(it.Penalty).Any(one => law.Provides(one, kind, it.Work.Today)))];
 
-    // Keeps the reasons for what is really left out. One of a report that came back falls away with what it excused.
+    // Stores the reasons for what is actually omitted. A reason from a returned report is dropped once the omission that it excused no longer exists.
     private async Task Excuses(CaseWork work, Request request, Penalty proposed, IReadOnlyList<ElementProof> proofs)
     {
         var (caseFile, procedures) = (work.Case, await work.SubProcedures());

@@ -5,7 +5,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Cases.Ordinary.InvestigationStage;
 
-/// <summary>The officers are back from a further visit: record and photos enter the file. Before the decision that reopens every review.</summary>
+/// <summary>Adds the record and photos of a further visit to the case file. Before the decision, this reopens every review.</summary>
 internal sealed class TakeVisit(CaseServices services, CaseOrigin origin) : CaseAction<TakeVisit.Back>(services)
 {
     /// <param name="TaskId">The task that the case asked for.</param>
@@ -32,7 +32,7 @@ internal sealed class ReturnToCase(MattersDb db) : IAfterVisit
 {
     public async Task<Refusal?> After(FieldTask task, Visit visit, UnitOfWork work)
     {
-        // Those who went need not be among those who see the case.
+        // The officers who made the visit may not be allowed to see the case.
         var caseFile = task.CaseId is { } id ? await db.Set<Case>().IgnoreQueryFilters().SingleAsync(c => c.Id == id, work.Cancellation) : null;
         if (caseFile is null || !CaseStateMachine.Underway.Contains(caseFile.State) || !caseFile.Visits.Exists(each => each.TaskId == task.Id))
             return null;

@@ -2,17 +2,17 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.Labels;
 
-/// <summary>What the list of cases and the labels of cases choose by, besides the common filters.</summary>
+/// <summary>The filters of the case list and of case labels, in addition to the common filters.</summary>
 /// <param name="Stage">A state beside the usual tabs.</param>
-/// <param name="Late">Only with a decision, a service or a new inspection that should have been.</param>
-/// <param name="Label">Only with this label; several with commas between, all of which it must bear.</param>
+/// <param name="Late">Only cases with an overdue decision, service or re-inspection.</param>
+/// <param name="Label">Only cases with this label. Several labels are separated by commas, and a case must have all of them.</param>
 /// <param name="Person">Only those in which this person has a role.</param>
 /// <param name="Underway">Only those between filing and closing.</param>
 internal sealed record CaseFilter(string? Stage = null, bool Late = false, string? Label = null, string? Person = null, bool Underway = false)
 {
     public static readonly Tabs<Case, CaseState> Tabs = new(c => c.State);
 
-    /// <summary>The cases that the caller may see and that pass.</summary>
+    /// <summary>The cases that the caller may see and that match the filter.</summary>
     public IQueryable<Case> Of(ListQuery query, MattersDb db)
     {
         var found = db.Set<Case>().AsNoTracking();

@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Ordinary.Labels;
 
-/// <summary>案件标签: a saved condition that cases bear as a label while they meet it. Beside these stand the labels that people set by hand.</summary>
+/// <summary>案件标签: a saved condition. Cases carry its label while they meet it. Labels can also be set by hand.</summary>
 internal sealed class CaseLabel : IInstallationWide, IVersioned
 {
     public required string Id { get; init; }
@@ -11,8 +11,8 @@ internal sealed class CaseLabel : IInstallationWide, IVersioned
     public long Version { get; set; }
 }
 
-/// <summary>The filters of the list of cases, as its address holds them.</summary>
-/// <param name="Late">Only with a time of the law that is over.</param>
+/// <summary>The filters of the case list, as they appear in its URL.</summary>
+/// <param name="Late">Only cases with an overdue statutory deadline.</param>
 /// <param name="Label">Labels of cases, with commas between.</param>
 /// <param name="Segment">Label of sources.</param>
 internal sealed record CaseRule(
@@ -24,14 +24,14 @@ internal sealed record CaseRule(
     string? Segment = null
 );
 
-/// <summary>A case that bears a label.</summary>
+/// <summary>The assignment of a label to a case.</summary>
 internal sealed class CaseLabelled
 {
     public required string Id { get; init; }
     public required string CaseId { get; init; }
     public required string Name { get; init; }
 
-    /// <summary>The condition that put it there; null when somebody set it by hand.</summary>
+    /// <summary>The condition that assigned the label; null if somebody set it by hand.</summary>
     public string? LabelId { get; init; }
     public DateTimeOffset At { get; init; }
 }

@@ -3,19 +3,19 @@ namespace Qingjian.Cases.Ordinary.Labels;
 /// <summary>案件标签: conditions made and removed, and labels set by hand on one case.</summary>
 internal static class CaseLabelActions
 {
-    /// <summary>More would make the hourly look at all cases long, and a case hard to read.</summary>
+    /// <summary>Higher limits would slow down the hourly scan of all cases, and make a case hard to read.</summary>
     private const int Max = 200,
         MaxOfCase = 20,
         Longest = 20;
 
-    /// <param name="Cases">How many the caller may see that bear it now.</param>
+    /// <param name="Cases">How many cases visible to the caller currently have the label.</param>
     internal sealed record Row(string Id, string Name, CaseRule Rule, int Cases, string MadeBy, DateTimeOffset MadeAt);
 
     internal sealed record Form([FormField("标签名称", MaxLength = Longest)] string Name, CaseRule Rule);
 
     internal sealed record Made(string Id);
 
-    /// <param name="Labels">All that are set by hand; those of conditions stay.</param>
+    /// <param name="Labels">All labels to be set by hand; labels assigned by conditions are not affected.</param>
     internal sealed record Chosen(IReadOnlyList<string> Labels);
 
     public static void Map(RouteGroupBuilder cases, RouteGroupBuilder labels)
@@ -67,7 +67,7 @@ internal static class CaseLabelActions
         return string.Join('，', parts.Where(part => !string.IsNullOrEmpty(part)));
     }
 
-    /// <summary>Every label that a visible case bears, for pickers.</summary>
+    /// <summary>Lists every label that a visible case has, for pickers.</summary>
     private static async Task<Ok<List<string>>> Names(MattersDb db, CancellationToken ct) =>
         TypedResults.Ok(
             await db.Set<CaseLabelled>()

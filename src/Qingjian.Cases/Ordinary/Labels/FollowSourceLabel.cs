@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Ordinary.Labels;
 
-/// <summary>A label of cases goes on choosing the same sources when their label gets another name.</summary>
+/// <summary>Updates the conditions of case labels when a source label is renamed, so that they still select the same sources.</summary>
 [StoredName("CaseLabelsFollowLabel", Title = "案件标签的条件随之改名")]
 internal sealed class FollowSourceLabel(MattersDb db, PutCaseLabels put) : IHandle<LabelRenamed>
 {

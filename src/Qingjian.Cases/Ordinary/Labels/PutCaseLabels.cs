@@ -6,18 +6,18 @@ internal sealed class PutCaseLabels(MattersDb db, LiveSignals live) : IRecurring
 {
     public async Task Run(CancellationToken ct)
     {
-        // Older ones first: a label can only ask for those that were there before it.
+        // Older labels come first, because a label's condition can only refer to labels that existed before it.
         foreach (var label in await db.Set<CaseLabel>().AsNoTracking().OrderBy(l => l.MadeAt).ToListAsync(ct))
             await Put(label, null, ct);
     }
 
     /// <param name="label">The label.</param>
-    /// <param name="audit">What somebody did to it, committed with what follows; null commits only when a case gained or lost it.</param>
+    /// <param name="audit">The user's action on the label, committed together with the changes; null commits only if a case gained or lost the label.</param>
     /// <param name="ct">Cancels.</param>
     public async Task Put(CaseLabel label, AuditRecord? audit, CancellationToken ct)
     {
         var meeting = await CaseFilter.Meeting(label.Rule, db).IgnoreQueryFilters().Select(c => c.Id).ToHashSetAsync(ct);
-        // Whoever set the same word by hand keeps it.
+        // A label of the same name that was set by hand is kept.
         var named = db.Set<CaseLabelled>().IgnoreQueryFilters().Where(l => l.Name == label.Name);
         var bearing = await named.Select(l => new { l.CaseId, ByRule = l.LabelId != null }).ToListAsync(ct);
         var lost = bearing.Where(each => each.ByRule && !meeting.Contains(each.CaseId)).Select(each => each.CaseId).ToList();

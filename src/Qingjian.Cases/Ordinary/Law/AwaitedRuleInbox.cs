@@ -2,7 +2,8 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Cases.Ordinary.Law;
 
-/// <summary>Tells the legal desk each unconfirmed rule for which the notice of a case waits. No turn of the case: confirming a rule is no act on it.</summary>
+/// <summary>Shows the legal office each unconfirmed rule for which the notice of a case waits. Not an inbox entry of the case: confirming a rule is no action
+/// on the case.</summary>
 internal sealed class AwaitedRuleInbox(MattersDb db, IRuleConfirmations confirmations) : IInboxSource
 {
     private const string Kind = "规则确认";

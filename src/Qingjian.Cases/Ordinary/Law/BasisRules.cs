@@ -4,17 +4,17 @@ using Qingjian.Judgement.Causes;
 namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>A tier of the catalogue as it is applied to a party, with the fine where one is known.</summary>
-/// <param name="Compared">How it stands to the other law; null where the law has not changed.</param>
-/// <param name="Foreign">Why the agency may not punish under it in its own name; null where it may.</param>
+/// <param name="Compared">The comparison with the other law; null if the law has not changed.</param>
+/// <param name="Foreign">Why the agency may not impose this tier's penalty in its own name; null if it may.</param>
 internal sealed record AppliedBasis(LawChoice Choice, Party Party, LawComparison? Compared, string? Foreign)
 {
     public LawCandidate Chosen => Choice.Chosen;
     public Money? Fine { get; init; }
 
-    /// <summary>A penalty is weighed or proposed under it. A case that ends without one needs a basis too.</summary>
+    /// <summary>Whether a penalty is assessed or proposed under this basis. A case that ends without a penalty needs a basis too.</summary>
     public bool Punishes { get; init; }
 
-    /// <summary>Why it needs a local assignment that is not recorded; null where it does not.</summary>
+    /// <summary>The refusal if the basis needs a local assignment of power that is not recorded; otherwise null.</summary>
     public Refusal? Unassigned { get; init; }
 
     /// <summary>The confiscated gains, where the case has no other violation that they could belong to.</summary>
@@ -26,12 +26,13 @@ internal sealed record AppliedBasis(LawChoice Choice, Party Party, LawComparison
     /// <summary>The officers have typed the duty that was broken.</summary>
     public bool DutyTyped { get; init; }
 
-    /// <summary>The facts of its condition may wait: no penalty is proposed yet, or a re-inspection has shown them.</summary>
+    /// <summary>Whether the facts of the tier's condition need not be stated yet, because no penalty is proposed so far or a re-inspection has established
+    /// them.</summary>
     public bool ConditionWaits { get; init; }
 }
 
-/// <summary>What the law demands of a basis and of a fine under it. The filing, the choice, the weighing, the report, the decision and the penalty on the
-/// spot each take those that they can know.</summary>
+/// <summary>The legal requirements on a basis and on a fine under it. The filing, the choice of basis, the assessment, the report, the decision and the
+/// on-the-spot penalty each check the rules for which they have the data.</summary>
 internal static class BasisRules
 {
     private const decimal MaxCounted = 1_000_000_000_000;
@@ -153,7 +154,7 @@ internal static class BasisRules
         NotOlderHeavier,
     ];
 
-    /// <summary>What a choice must say before a penalty rests on it.</summary>
+    /// <summary>The reasons that a choice of basis must state before a penalty can rest on it.</summary>
     public static readonly Rule<AppliedBasis>[] Reasons =
     [
         new("condition-unsaid", "适用有条件的档次的，写明认定该情形的事实", "", it =>
@@ -198,7 +199,7 @@ internal static class BasisRules
         Defect = 10,
     };
 
-    /// <summary>The range of the article.</summary>
+    /// <summary>The rules that keep a fine within the article's range.</summary>
     public static readonly Rule<AppliedBasis>[] Range =
     [
         new("fine-over", "罚款不高于法定最高额", "", it =>

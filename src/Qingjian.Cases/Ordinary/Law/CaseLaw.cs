@@ -14,17 +14,17 @@ namespace Qingjian.Cases.Ordinary.Law;
 /// <param name="Extensions">What each extension adds, in order.</param>
 internal sealed record LimitInWords(string Limit, string Longest, IReadOnlyList<string> Extensions);
 
-/// <summary>What cases ask of the law: causes, candidate bases, hearing thresholds.</summary>
+/// <summary>The legal lookups that cases need: causes, candidate bases and hearing thresholds.</summary>
 internal sealed class CaseLaw(Rulebook book)
 {
     /// <summary>The catalogue row of a cause for an act of a day; the code's own row before a regulation's.</summary>
     public Cause? Cause(string code, DateOnly actDay) => book.Causes(actDay).Of(code).Where(c => c.HoldsOn(actDay)).MinBy(c => c.Rank);
 
-    /// <summary>The same; where the cause had ended by that day, the one that took its place.</summary>
+    /// <summary>Finds the catalogue row of a cause for a day or, if the cause had ended by then, the row of its successor.</summary>
     public Cause? CauseOrSuccessor(string code, DateOnly actDay) =>
         Cause(code, actDay) ?? book.Causes(actDay).Candidates(code, actDay, actDay).MinBy(c => c.Rank);
 
-    /// <summary>Every cause that holds on a day, one per code.</summary>
+    /// <summary>Lists every cause in force on a day, one per code.</summary>
     public IReadOnlyList<Cause> Causes(DateOnly actDay) =>
         [.. book.Causes(actDay).For(actDay).GroupBy(c => c.Code).Select(g => g.OrderBy(c => c.Rank).First()).OrderBy(c => c.Code, StringComparer.Ordinal)];
 
@@ -37,25 +37,26 @@ internal sealed class CaseLaw(Rulebook book)
                 .SelectMany(row => row.Basis.Tiers.Select(tier => LawCandidate.Of(row, tier, actDay))),
         ];
 
-    /// <summary>The same for a violation of a case; for a responsible person, what the articles say of him.</summary>
+    /// <summary>Lists the candidates for a violation of a case; for a responsible person, the articles' provisions on that person.</summary>
     public IReadOnlyList<LawCandidate> Candidates(Case caseFile, Violation one, DateOnly today) =>
         one.IsTyped() ? one.Law?.Candidates ?? [] : Whose(caseFile.Party.Post is not null, Candidates(one.CauseCode, one.ActTo, today, caseFile.Division));
 
     private static IReadOnlyList<LawCandidate> Whose(bool responsible, IReadOnlyList<LawCandidate> firms) => responsible ? PersonsLaw.Of(firms) : firms;
 
-    /// <summary>How the chosen basis stands to the other law on a day; null where there is none, or the law has not changed since the act.</summary>
-    /// <param name="imposed">Null takes what the case has come to.</param>
+    /// <summary>Compares the chosen basis with the other law (old or new) on a day; null if no basis is chosen, or the law has not changed since the
+    /// act.</summary>
+    /// <param name="imposed">Null uses the case's latest penalty.</param>
     public LawComparison? Compared(Case caseFile, Violation one, DateOnly today, Imposed? imposed = null)
     {
         if (one.Law is not { } basis || caseFile.Daily is not null)
             return null;
         var now = Candidates(caseFile, one, today);
-        // Where the catalogue no longer has the row of a decided case, the stored candidates tell.
+        // If the catalogue no longer has the row of a decided case, the stored candidates are used.
         var candidates = caseFile.Decision is null || now.Any(c => c.Key == basis.Chosen.Key) ? now : basis.Candidates;
         return OldOrLighter.Compare(basis, candidates, caseFile.Party, caseFile.Defied(), today, imposed ?? Imposed.Of(one, caseFile.LatestPenalty()));
     }
 
-    /// <summary>The basis of a violation as its rules see it on a Beijing day.</summary>
+    /// <summary>Prepares the basis of a violation for the basis rules, as of a Beijing day.</summary>
     public AppliedBasis Applied(Case caseFile, Violation one, DateOnly day, Imposed imposed) =>
         new(one.Law!, caseFile.Party, Compared(caseFile, one, day, imposed), NotOurs(one.Law!.Chosen, caseFile.Agency.Division, day))
         {
@@ -95,7 +96,7 @@ internal sealed class CaseLaw(Rulebook book)
 
     private Cause? Listed(LawCandidate chosen, DateOnly day) => book.Causes(day).Of(chosen.Code).FirstOrDefault(row => row.Key == chosen.Row());
 
-    /// <summary>Whether a tier fines the responsible persons of an act. A later law fines nobody whom the law of the act's day did not.</summary>
+    /// <summary>Whether a tier fines the responsible persons for an act. A later law cannot fine anybody whom the law at the time of the act did not.</summary>
     public bool FinesPersons(LawCandidate basis, Violation one, DateOnly today) =>
         basis.Tier?.Persons is not null
         && (
@@ -108,7 +109,8 @@ internal sealed class CaseLaw(Rulebook book)
     public IEnumerable<string> Allowed(Case caseFile, Violation one, DateOnly today) =>
         one.Law is { } basis ? Terms(one, today).Further.Where(each => each.By is null && basis.Holds(each, caseFile.Defied())).SelectMany(each => each.Kinds) : [];
 
-    /// <summary>The bases that hold for the act itself: the chosen one where it does, as it was stored; else all of the day of the act.</summary>
+    /// <summary>The bases in force for the act itself: the chosen basis as stored, if it was in force; otherwise all bases in force on the day of the
+    /// act.</summary>
     public IReadOnlyList<LawCandidate> OfActDay(Violation one)
     {
         var all = Candidates(one.CauseCode, one.ActTo, one.ActTo);
@@ -129,8 +131,8 @@ internal sealed class CaseLaw(Rulebook book)
     /// <summary>The tier that a violation rests on. A choice that was stored without one has the ordinary tier of its row.</summary>
     public FineTier Terms(Violation one, DateOnly today) => one.Law!.Chosen.Tier ?? Chosen(one, today)?.Basis.Tiers[0] ?? one.Law.Chosen.Terms();
 
-    /// <summary>Those of some violations on which a kind of penalty falls. An article that has it only 拒不改正 or 情节严重 is not cited beside one that has it
-    /// outright, unless an order was defied.</summary>
+    /// <summary>Selects the violations to which a kind of penalty applies. An article that provides it only for 拒不改正 or 情节严重 is not cited beside an article
+    /// that provides it unconditionally, unless an order was defied.</summary>
     public IReadOnlyList<Violation> Carrying(IReadOnlyList<Violation> some, string kind, bool defied, DateOnly today)
     {
         var providing = some.Where(one => Provides(one, kind, today)).ToList();
@@ -152,8 +154,8 @@ internal sealed class CaseLaw(Rulebook book)
             ? one.Law is not null
             : Candidates(one.CauseCode, one.ActTo, today).Any(c => (c.Key, c.InForceOnActDay) == (one.Law?.Chosen.Key, one.Law?.Chosen.InForceOnActDay));
 
-    /// <summary>Whether the catalogue has learned since the choice that the chosen wording did not hold for the act: its row had ended by then, or does not
-    /// have a penalty that the stored tier orders.</summary>
+    /// <summary>Whether the catalogue now shows that the chosen wording did not apply to the act: its row had ended by then, or lacks a penalty that the stored
+    /// tier requires.</summary>
     public bool Superseded(Violation one, DateOnly today)
     {
         if (one.Law?.Chosen is not { } chosen || Listed(chosen, today) is not { } row || OwnLaw.Has(row.Rule.Path))
@@ -165,12 +167,12 @@ internal sealed class CaseLaw(Rulebook book)
             && stored.Further.Any(each => each.Order == Ordered.Shall && !each.Kinds.Intersect(listed).Any());
     }
 
-    /// <summary>The chosen basis with its articles as the catalogue names them now: what was once copied wrongly goes into no further paper.</summary>
+    /// <summary>The chosen basis with its articles as the catalogue cites them now, so that an earlier copying error reaches no further paper.</summary>
     public LawChoice? Basis(Violation one)
     {
         if (one.Law is not { Chosen: var chosen } basis)
             return null;
-        // What the legal desk changed reaches a case only when its handlers choose anew.
+        // A change by the legal desk reaches a case only when its officers choose the basis again.
         if (book.Causes(one.ActTo).Of(chosen.Code).Any(c => c.Key == chosen.Row() && OwnLaw.Has(c.Rule.Path)))
             return basis;
         var row = Whose(chosen.Responsible is not null, Candidates(chosen.Code, one.ActTo, BeijingTime.DayOf(basis.At)))
@@ -184,7 +186,8 @@ internal sealed class CaseLaw(Rulebook book)
             };
     }
 
-    /// <summary>The same for a paper of today. Until the decision it follows the catalogue in its candidates, their pairs and the bureau's power.</summary>
+    /// <summary>The refreshed basis for a paper issued today. Until the decision, its candidates, their predecessors and the bureau's power also follow the
+    /// catalogue.</summary>
     public LawChoice? BasisOn(Case caseFile, Violation one, DateOnly today)
     {
         var basis = Basis(one);
@@ -210,8 +213,8 @@ internal sealed class CaseLaw(Rulebook book)
         return one.Law is null && Presumed(one).Select(c => c.LawArticle).Distinct().ToList() is [{ Length: > 0 } only] ? only : null;
     }
 
-    /// <summary>The rows that stand for the basis until one is chosen: the one picked at the filing, else the general one, which has no item. Without
-    /// either, all of the highest rank.</summary>
+    /// <summary>The rows presumed to be the basis until one is chosen: the row picked at filing, or else the general row, which has no item. Without either,
+    /// all rows of the highest rank.</summary>
     public IReadOnlyList<Cause> Presumed(Violation one)
     {
         var rows = book.Causes(one.ActTo).Of(one.CauseCode).Where(c => c.HoldsOn(one.ActTo)).OrderBy(c => c.Rank).ToList();
@@ -227,7 +230,7 @@ internal sealed class CaseLaw(Rulebook book)
     /// <summary>Why an act may no longer be punished (追责期限, 处罚法 art 36, 法典 art 1054), or null.</summary>
     /// <param name="actTo">Day on which the act ended.</param>
     /// <param name="foundOn">Day on which it was discovered.</param>
-    /// <param name="harm">What it did.</param>
+    /// <param name="harm">The harm that the act caused.</param>
     public Refusal? Lapsed(DateOnly actTo, DateOnly foundOn, HarmDone harm)
     {
         var key = Limitation.KeyFor(book.Causes(actTo), actTo, harm == HarmDone.LifeOrHealth, harm == HarmDone.Pollution);
@@ -264,13 +267,14 @@ internal sealed class CaseLaw(Rulebook book)
             )
             : null;
 
-    /// <summary>The same for one of the violations of a case.</summary>
+    /// <summary>Checks each violation of a case for a law that has come into force since its basis was chosen.</summary>
     public Refusal? Overtaken(Case caseFile, DateOnly today) => caseFile.RefusedForOne(one => Overtaken(one, today));
 
-    /// <summary>The title for facts that speak of another act of the cause than its usual title does; null for all others.</summary>
+    /// <summary>The alternative title for facts that describe a different act from the cause's usual title; otherwise null.</summary>
     public string? OtherTitle(Violation one) => book.Causes(one.ActTo).Entry(one.CauseCode)?.Titles.FirstOrDefault(each => each.Fits(one.Facts))?.Title;
 
-    /// <summary>What the party did, for the title: as the chosen tier says it; before a choice as the one item does, else the name of the cause.</summary>
+    /// <summary>Names the act for the case title: from the chosen tier or, before a choice, from the single matching item; otherwise the name of the
+    /// cause.</summary>
     public string Title(Violation one, DateOnly today)
     {
         if (OtherTitle(one) is { } other)
@@ -298,7 +302,7 @@ internal sealed class CaseLaw(Rulebook book)
         );
     }
 
-    /// <summary>In what the chosen basis of a violation can be read in two ways, as the case stands.</summary>
+    /// <summary>Lists the points on which the chosen basis of a violation is ambiguous in the current case.</summary>
     public IEnumerable<string> Readings(Case caseFile, Violation one, Penalty penalty, DateOnly today) =>
         book.Causes(today)
             .Reviews[one.Law!.Chosen.Row()]
@@ -315,7 +319,7 @@ internal sealed class CaseLaw(Rulebook book)
             : null;
 
     /// <summary>Why the facts contradict the entered last day of an act so that another law would apply, or the act would be too old; else null.</summary>
-    /// <param name="code">Of the cause. One that the catalogue lacks is held against the first day of the 法典.</param>
+    /// <param name="code">The code of the cause. For a cause that the catalogue lacks, the dates are compared with the first day of the 法典.</param>
     public string? Misdated(string code, string facts, DateOnly actTo, DateOnly foundOn, HarmDone harm)
     {
         foreach (var (back, word) in "今年 去年 前年".Split(' ').Index())
@@ -337,7 +341,7 @@ internal sealed class CaseLaw(Rulebook book)
     /// <summary>The hearing threshold for a division on a day.</summary>
     public ThresholdForCase Threshold(string division, DateOnly day)
     {
-        // Without a rule every fine opens the hearing: one too many is harmless, withholding one is fatal.
+        // Without a rule, every fine gives the right to a hearing: an unnecessary hearing is harmless, but withholding one is a fatal defect.
         if (book.HearingOn(division, day) is not { } area)
             return new ThresholdForCase(0, 0, true, "听证门槛未载入，一律告知听证权利");
         return new ThresholdForCase(area.Person, area.Organisation, area.IncludesFigure(book, day), area.Source);

@@ -23,7 +23,7 @@ internal static class ChangedLaw
             );
     }
 
-    /// <summary>The same for a case, with who has to send it back.</summary>
+    /// <summary>Checks every violation of a case, and adds who has to send the case back.</summary>
     public static Refusal? Outdated(this CaseLaw law, Case caseFile, DateOnly today)
     {
         var why = caseFile.RefusedForOne(one => law.Outdated(caseFile, one, today));
@@ -49,7 +49,8 @@ internal static class ChangedLaw
             _ => (Permission.DecideCases, CaseRoleKind.Decider, "局领导"),
         };
 
-    /// <summary>A table that holds now and that a fine was weighed without, or null. One left aside on purpose does not count.</summary>
+    /// <summary>Finds a table that applies now but was not available when a fine was assessed; null if there is none. A table that was deliberately not used
+    /// does not count.</summary>
     public static async Task<DiscretionTable?> UnusedTable(this IWeighing weighing, Case caseFile, CancellationToken ct)
     {
         if (!MayPunish(caseFile))
@@ -59,7 +60,8 @@ internal static class ChangedLaw
             if (one.Assessment is not { } weighed || weighed is { OfferedTables: null, TableId: "", BeyondTable: true })
                 continue;
             var binding = (await weighing.Tables(caseFile, one, ct)).Where(table => !table.ExampleOnly).ToList();
-            // The version of the act's day stays on offer beside a revision. Where the offer was not kept, their first days tell them apart.
+            // The version in force on the violation's day stays available beside a revision. If the offered tables were not stored, the versions are
+            // distinguished by their first days.
             if (weighed.OfferedTables is { } offered)
                 binding.RemoveAll(table => offered.Contains(table.Rule.Id));
             else if (binding.RemoveAll(table => table.Rule.Id == weighed.TableId) > 0)

@@ -3,8 +3,8 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Cases.Ordinary.Law;
 
-/// <summary>Tells the officers of an undecided case of a new law or table, and whoever has to send the case back of a new law. The items are not stored,
-/// because a law comes into force without any act on the case.</summary>
+/// <summary>Notifies the officers of an undecided case of a new law or table. A new law is also shown to whoever has to send the case back. The items are not
+/// stored, because a law comes into force without any action on the case.</summary>
 internal sealed class ChangedLawInbox(MattersDb db, CaseLaw law, IWeighing weighing) : IInboxSource
 {
     private const string Kind = "依据变化";

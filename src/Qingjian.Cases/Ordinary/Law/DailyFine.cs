@@ -12,7 +12,7 @@ internal sealed record DailyStretch(string PaperId, string Number, DateOnly Serv
     public DateOnly To => ServedOn.AddDays(Days);
 }
 
-/// <summary>What makes a case one of 按日连续处罚: it goes the ordinary way, but facts, basis and amount follow from another case (按日办法 arts 15-19).</summary>
+/// <summary>The data of a 按日连续处罚 case. It follows the ordinary procedure, but its facts, basis and amount derive from another case (按日办法 arts 15-19).</summary>
 /// <param name="OriginalNumber">Number of the first decision.</param>
 /// <param name="OriginalOn">Its Beijing day.</param>
 /// <param name="PerDay">Its fine, yuan.</param>
@@ -30,7 +30,7 @@ internal sealed record DailyFine(
     DateOnly? StoppedOn
 )
 {
-    /// <summary>Number of the violation that goes on, in the case of the first fine.</summary>
+    /// <summary>Number of the continuing violation in the case of the first fine.</summary>
     public int Violation { get; init; } = 1;
 
     public int Days => Stretches.Sum(stretch => stretch.Days);
@@ -41,7 +41,7 @@ internal sealed record DailyFine(
     public const string NotByHand =
         "按日连续处罚的事实和数额由原罚款数额和各轮复查确定。" + "请在原案中责令改正、登记复查，再在本案“重新计罚”；调查已经终结的，先“退回补充调查”。";
 
-    /// <summary>Whether the first decision still stands as this fine was counted from it.</summary>
+    /// <summary>Whether the first decision is still in force with the fine from which this daily fine was calculated.</summary>
     public async Task<bool> IsFounded(CaseWork work)
     {
         var id = work.Case.OriginalId;
@@ -65,7 +65,7 @@ internal sealed record DailyFine(
             ),
         ];
 
-    // Written out, a day breaks in its cell; the text above has it in full.
+    // A date written in full would wrap in its cell; the text above the table has the full form.
     private static string Short(DateOnly day) => day.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
 
     private string[] Line(string order, string from, string to, int days) => [order, from, to, $"{days}", PaperWords.Figures(PerDay * days)];

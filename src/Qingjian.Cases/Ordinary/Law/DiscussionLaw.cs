@@ -5,7 +5,7 @@ using Qingjian.Cases.Ordinary.Parties;
 namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>Whether the heads have to discuss a penalty.</summary>
-/// <param name="Why">Null where they need not.</param>
+/// <param name="Why">The reason; null if no discussion is needed.</param>
 internal sealed record DiscussionNeed(string? Why)
 {
     /// <summary>The bureau's own rule demands it, and the law does not.</summary>
@@ -14,7 +14,7 @@ internal sealed record DiscussionNeed(string? Why)
     /// <summary>It is demanded only for a penalty that another body approves or decides.</summary>
     public bool OnlyReferred { get; init; }
 
-    /// <summary>The same with what the law has discussed whatever the penalty is.</summary>
+    /// <summary>Adds the reasons for which the law requires a discussion regardless of the penalty.</summary>
     public DiscussionNeed Or(Case caseFile, Penalty penalty)
     {
         var anyway =
@@ -31,7 +31,7 @@ internal sealed class DiscussionLaw(Heads heads, CaseLaw law, IOptions<Discussio
 {
     public const string Article = "生态环境行政处罚办法第五十二条";
 
-    /// <summary>For the penalty that was told, or else for the one that is given.</summary>
+    /// <summary>Determines the need for the notified penalty or, before a notice, for the given penalty.</summary>
     public DiscussionNeed Of(Case caseFile, Penalty proposed, DateOnly day)
     {
         var penalty = caseFile.Notice?.Penalty ?? proposed;
@@ -40,7 +40,7 @@ internal sealed class DiscussionLaw(Heads heads, CaseLaw law, IOptions<Discussio
         return (caseFile.Notice?.Discussed ?? ForPenalty(caseFile, penalty, day, rule)).Or(caseFile, penalty);
     }
 
-    /// <summary>What a notice that is made now keeps.</summary>
+    /// <summary>The need for discussion that a notice issued now stores.</summary>
     public DiscussionNeed Told(Case caseFile, Penalty penalty, DateOnly day) => ForPenalty(caseFile, penalty, day, options.Value);
 
     /// <summary>The least fine in yuan that has to be discussed, and whether the bureau has set it.</summary>
@@ -70,7 +70,7 @@ internal sealed class DiscussionLaw(Heads heads, CaseLaw law, IOptions<Discussio
         : party == PartyKind.Person ? rule.Person
         : rule.Organisation;
 
-    // Goods have no value in the file, and gains may have none: what is not known may be large.
+    // The file holds no value for confiscated goods, and may hold none for gains. An unknown amount is treated as possibly large.
     private static string? ByLaw(Penalty penalty, Heads.Body rule) =>
         penalty.Other.Intersect(rule.DiscussedKinds).ToList() is [_, ..] kinds ? $"拟{string.Join("、", kinds)}"
         : Reaching(penalty, rule.DiscussedFrom) is { } reached ? reached

@@ -7,10 +7,8 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.Law;
 
-/// <summary>
-/// Grounds on which courts and review bodies have cancelled penalties, and that no rule can decide. A case that shows one goes before the legal reviewer,
-/// who is told what to look at.
-/// </summary>
+/// <summary>Grounds on which courts and review bodies have cancelled penalties, and that no rule can decide. A case that shows such a doubt goes to the legal
+/// reviewer, who is told what to check.</summary>
 internal static partial class Doubts
 {
     // This project set both numbers.
@@ -48,7 +46,7 @@ internal static partial class Doubts
     )]
     private static partial Regex AboveLimit { get; }
 
-    /// <summary>Those of the report with what the answers to the party add: whoever proves that he is without fault is not punished (处罚法 art 33).</summary>
+    /// <summary>Adds the doubts that arise from the answers to the party: whoever proves that they are not at fault is not punished (处罚法 art 33).</summary>
     public static Report Answered(Report report, IEnumerable<ArgumentFinding> findings) =>
         findings.Any(each => !each.Accepted && Blameless.IsMatch(each.Argument))
             ? report with
@@ -57,19 +55,19 @@ internal static partial class Doubts
             }
             : report;
 
-    /// <summary>Those of the report, and that the time for the decision has run out.</summary>
+    /// <summary>Lists the report's doubts, and adds one if the time for the decision has run out.</summary>
     public static async Task<IReadOnlyList<string>> Open(MattersDb db, Case caseFile, CancellationToken ct) =>
         !Pending(caseFile) ? []
         : await Expired(db, caseFile, ct) is { } day ? [.. caseFile.Report!.Doubts, Late(day)]
         : caseFile.Report!.Doubts;
 
-    /// <summary>The first that no legal review has seen, or null. A review from before the time ran out has not seen that.</summary>
+    /// <summary>The first doubt that no legal review has covered, or null. A review made before the deadline expired does not cover the expiry.</summary>
     public static async Task<string?> Unreviewed(MattersDb db, Case caseFile, CancellationToken ct) =>
         !caseFile.LegalReviewStands() ? (await Open(db, caseFile, ct) is [var first, ..] ? first : null)
         : Pending(caseFile) && await Expired(db, caseFile, ct) is { } day && BeijingTime.DayOf(caseFile.LegalReview!.At) <= day ? Late(day)
         : null;
 
-    /// <summary>What a proposed penalty shows.</summary>
+    /// <summary>Lists the doubts that a proposed penalty raises.</summary>
     /// <param name="ended">The report says that the conduct has been corrected or has ended.</param>
     public static async Task<IReadOnlyList<string>> Of(CaseWork work, Penalty proposed, bool ended)
     {

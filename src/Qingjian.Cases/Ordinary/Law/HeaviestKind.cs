@@ -8,7 +8,7 @@ internal static class HeaviestKind
     private static readonly Member Fine = new("fine", "罚款"),
         Other = new("other", "其他行政处罚");
 
-    // From the lightest to the heaviest, each with the kinds that it takes in.
+    // The columns from the lightest to the heaviest, each with the kinds that it includes.
     private static readonly (Member Column, string[] Kinds)[] Order =
     [
         (new("warning", "警告"), [PenaltyKinds.Warning]),

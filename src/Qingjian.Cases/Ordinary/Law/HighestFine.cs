@@ -1,13 +1,13 @@
 namespace Qingjian.Cases.Ordinary.Law;
 
-/// <summary>A fine at the top of its range needs weighed reasons. Courts cancel one that rests on 情节较重 alone.</summary>
+/// <summary>A fine at the top of its range needs specific reasons. Courts cancel such a fine if it rests on 情节较重 alone.</summary>
 internal static class HighestFine
 {
     // The top tenth counts, so that a yuan less makes no difference. This project set both numbers.
     private const decimal Top = 0.9m;
     private const int MinCircumstances = 2;
 
-    // The circumstances of 生态环境行政处罚办法 art 41, each with words by which a reason speaks of it.
+    // The circumstances of 生态环境行政处罚办法 art 41, each with the keywords by which it is recognised in a reason.
     private static readonly (string Name, string[] Words)[] Circumstances =
     [
         ("造成的污染和社会影响", ["污染", "危害", "后果", "影响", "损害", "损失", "超标", "排放量", "吨", "投诉"]),

@@ -2,8 +2,8 @@ namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>What has to be done next about a hint of a crime.</summary>
 /// <param name="Step">In Chinese.</param>
-/// <param name="Act">Name in camelCase of the act that takes the step.</param>
-/// <param name="ByHead">A head takes it; else an officer of the case.</param>
+/// <param name="Act">Name in camelCase of the action that takes the step.</param>
+/// <param name="ByHead">Whether a head takes the step, rather than an officer of the case.</param>
 /// <param name="Why">What is open and what to do, Chinese.</param>
 internal sealed record OpenHint(string Step, string Act, bool ByHead, string Why);
 

@@ -2,7 +2,7 @@ using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Ordinary.Law;
 
-/// <summary>What the ordinary procedure asks when a fine is weighed.</summary>
+/// <summary>The services that the ordinary procedure uses when a fine is assessed.</summary>
 internal interface IWeighing
 {
     /// <summary>
@@ -11,32 +11,32 @@ internal interface IWeighing
     /// </summary>
     Task<IReadOnlyList<DiscretionTable>> Tables(Case caseFile, Violation one, CancellationToken ct);
 
-    /// <summary>One of them by id.</summary>
+    /// <summary>Finds one of the violation's tables by id.</summary>
     Task<Outcome<DiscretionTable>> Table(Case caseFile, Violation one, string id, CancellationToken ct);
 
-    /// <summary>What the file and the house know of the circumstances.</summary>
+    /// <summary>What the case file and the rest of the installation's data show of the circumstances.</summary>
     /// <param name="caseFile">The case.</param>
     /// <param name="one">One of its violations.</param>
     /// <param name="fromAct">Look back from the first day of the act; else from its discovery.</param>
     /// <param name="ct">Cancels.</param>
     Task<IReadOnlyList<Known>> Known(Case caseFile, Violation one, bool fromAct, CancellationToken ct);
 
-    /// <summary>How a fine in yuan stands out from those of like cases, in a sentence; null where it does not, or there are too few.</summary>
+    /// <summary>Describes how a fine in yuan stands out from the fines of similar cases; null if it does not, or there are too few cases.</summary>
     Task<string?> Outlier(Case caseFile, Violation one, Money yuan, CancellationToken ct);
 }
 
-/// <summary>A circumstance that need not be asked for.</summary>
-/// <param name="Fact">Which.</param>
+/// <summary>A circumstance that is already known, so the officer need not enter it.</summary>
+/// <param name="Fact">The kind of circumstance.</param>
 /// <param name="Value">In the unit of the fact.</param>
-/// <param name="Said">The same as a sentence.</param>
+/// <param name="Said">The circumstance as a sentence.</param>
 /// <param name="EvidenceIds">Evidence of the case that shows it.</param>
 /// <param name="Sources">Pages on which it can be read.</param>
 internal sealed record Known(KnownFact Fact, decimal Value, string Said, IReadOnlyList<string> EvidenceIds, IReadOnlyList<KnownSource> Sources)
 {
-    /// <summary>The same as a paper tells it to the party, where <see cref="Said"/> speaks to the officer.</summary>
+    /// <summary>The sentence for a paper to the party, where <see cref="Said"/> is worded for the officer.</summary>
     public string? OnPaper { get; init; }
 
-    /// <summary>The grade that what is known gives a factor, with what gives it; null where nothing does.</summary>
+    /// <summary>The grade that the known circumstances give a factor, with the circumstance that decides it; null if none does.</summary>
     public static (DiscretionOption Grade, Known By)? Grade(DiscretionFactor factor, IReadOnlyList<Known> known) =>
         factor.Facts.SelectMany(fact => known.Where(each => each.Fact == fact)).FirstOrDefault() is { } by && factor.GradeOf(by.Fact, by.Value) is { } grade
             ? (grade, by)

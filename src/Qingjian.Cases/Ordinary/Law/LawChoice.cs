@@ -12,19 +12,19 @@ internal sealed record LawChoice(LawCandidate Chosen, IReadOnlyList<LawCandidate
     /// <summary>The range of the chosen basis in yuan; null while what it is counted from is not known.</summary>
     public FineRange? Range() => Chosen.Range(Counted);
 
-    /// <summary>Aggravations that the officers have found beyond that of the tier, such as the 情节严重 on which a closing hangs.</summary>
+    /// <summary>Aggravations that the officers have found beyond that of the tier, such as the 情节严重 on which an order to close depends.</summary>
     public IReadOnlyList<Aggravation> Found { get; init; } = [];
 
     /// <summary>The facts that meet the condition of the tier and those found.</summary>
     public string? Condition { get; init; }
 
-    /// <summary>Key of the tier of the other law that answers to the facts, where several might (从旧兼从轻).</summary>
+    /// <summary>Key of the other law's tier that corresponds to the facts, if several might (从旧兼从轻).</summary>
     public string? Compared { get; init; }
 
     /// <summary>Why this law is applied, where no rule tells which of the two is lighter.</summary>
     public string? OldLawReason { get; init; }
 
-    /// <summary>The part of the new law's acts that the old law punished, within which the officers say that the case lies.</summary>
+    /// <summary>If the old law punished only some of the acts that the new law does: that subset, which the officers state covers this case.</summary>
     public string? Within { get; init; }
 
     /// <summary>The document by which the bureau has the power, where the article leaves that to a local assignment.</summary>
@@ -60,12 +60,12 @@ internal sealed record LawChoice(LawCandidate Chosen, IReadOnlyList<LawCandidate
     public decimal? Most() => Chosen.Counts() is not null && Counted is null ? null : Range()?.Max;
 
     /// <summary>Whether a condition holds: it is that of the tier, was found, or a re-inspection has shown it.</summary>
-    /// <param name="condition">Null is none, and holds.</param>
+    /// <param name="condition">Null means no condition, which is always met.</param>
     /// <param name="defied">An order to rectify was not obeyed.</param>
     public bool Holds(Aggravation? condition, bool defied) =>
         condition is not { } asked || asked == Chosen.Terms().If || Found.Contains(asked) || (defied && asked == Aggravation.Defied);
 
-    /// <summary>The same for a further penalty. Whether there is anything to confiscate is said with the report.</summary>
+    /// <summary>Whether the condition of a further penalty is met. Whether there is anything to confiscate is stated in the report.</summary>
     public bool Holds(FurtherPenalty further, bool defied) =>
         Holds(further.If, defied) || (further.If == Aggravation.Other && further.Kinds.All(kind => kind is PenaltyKinds.Confiscation or PenaltyKinds.Goods));
 
@@ -120,16 +120,16 @@ internal sealed record LawCandidate(
     /// <summary>As <see cref="CauseBasis.Successor"/>.</summary>
     public string? Successor { get; init; }
 
-    /// <summary>Null where nobody has listed them, and in a choice that was stored before they were kept.</summary>
+    /// <summary>Null if no predecessors are listed, and in a choice stored before this property existed.</summary>
     public Predecessors? Predecessors { get; init; }
 
-    /// <summary>Whether a daily fine may follow; null where nobody has said, and in a choice that was stored before it was kept.</summary>
+    /// <summary>Whether a daily fine may follow; null if unspecified, and in a choice stored before this property existed.</summary>
     public bool? DailyFine { get; init; }
 
-    /// <summary>Articles by which the case goes to the police for detention; null in a choice that was stored before they were kept.</summary>
+    /// <summary>Articles under which the case goes to the police for detention; null in a choice stored before this property existed.</summary>
     public IReadOnlyList<DetentionGround>? Detention { get; init; }
 
-    /// <summary>Set where it is the fine on a responsible person: whom the article names.</summary>
+    /// <summary>Set for a fine on a responsible person: the persons whom the article names.</summary>
     public string? Responsible { get; init; }
 
     /// <summary>Tells the regimes, items and tiers of one cause apart: V003/code, V040/code/plan, V040/code/plan#defied.</summary>
@@ -178,10 +178,10 @@ internal sealed record LawCandidate(
     /// <summary>Whether its tier holds for a party.</summary>
     public bool Fits(Party party) => party.Forms().Any(Terms().Fits);
 
-    /// <summary>Whether it came into force while an act went on that began on this day.</summary>
+    /// <summary>Whether this basis came into force during an act that began on the given day.</summary>
     public bool CameDuring(DateOnly actFrom) => InForceOnActDay && ValidFrom > actFrom;
 
-    /// <summary>As the laws are compared.</summary>
+    /// <summary>Converts the candidate to the form used for comparing laws.</summary>
     public Provision Provision() =>
         new(Row(), PenaltyLaw, Terms())
         {

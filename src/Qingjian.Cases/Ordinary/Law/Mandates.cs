@@ -7,21 +7,21 @@ namespace Qingjian.Cases.Ordinary.Law;
 /// <summary>A step that an article orders beside the fine, and that the case has not taken.</summary>
 /// <param name="Step">What, e.g. 移送行政拘留.</param>
 /// <param name="Article">As papers write it.</param>
-/// <param name="Act">Name in camelCase of the act that takes it; null where the report has to propose it.</param>
+/// <param name="Act">Name in camelCase of the action that takes the step; null where the report has to propose it.</param>
 /// <param name="How">What to do now, Chinese.</param>
 internal sealed record Mandate(string Step, string Article, string? Act, string How)
 {
-    /// <summary>The kinds of penalty of which one meets it; empty for a step that is no penalty.</summary>
+    /// <summary>The kinds of penalty, any one of which satisfies the mandate; empty for a step that is not a penalty.</summary>
     public IReadOnlyList<string> Kinds { get; init; } = [];
 
     /// <summary>The step that the article allows in its place, e.g. 报请人民政府批准责令关闭; null where it leaves no choice.</summary>
     public string? Instead { get; init; }
 
-    /// <summary>It is owed once the case is decided. Until then it stops nothing, and can be forgone.</summary>
+    /// <summary>Whether the step is due only once the case is decided. Until then it blocks nothing, and can be forgone.</summary>
     [JsonIgnore]
     public bool Later { get; init; }
 
-    /// <summary>It has an act of its own, and is due before the penalty is proposed all the same.</summary>
+    /// <summary>The step has an action of its own, but is still due before the penalty is proposed.</summary>
     [JsonIgnore]
     public bool Early { get; init; }
 
@@ -38,13 +38,13 @@ internal sealed record Mandate(string Step, string Article, string? Act, string 
 /// <param name="On">Beijing day.</param>
 internal sealed record Forgone(string Step, string Article, string Reason, string ByName, DateOnly On);
 
-/// <summary>A wing whose step the law may order.</summary>
+/// <summary>A feature whose step the law may order.</summary>
 internal interface IMandate
 {
     /// <summary>The steps that are ordered and not taken.</summary>
     /// <param name="caseFile">The case.</param>
-    /// <param name="penalty">What is proposed, told or decided; null before the report.</param>
-    /// <param name="procedures">What runs beside the case.</param>
+    /// <param name="penalty">The proposed, notified or decided penalty; null before the report.</param>
+    /// <param name="procedures">The sub-procedures of the case.</param>
     /// <param name="today">Beijing day.</param>
     IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today);
 }
@@ -52,28 +52,29 @@ internal interface IMandate
 /// <summary>What the law orders in a case and is neither done nor forgone with a reason.</summary>
 internal sealed class Mandates(IEnumerable<IMandate> all, CaseLaw law)
 {
-    // Some penalty, of none of the kinds that an article may order.
+    // A placeholder penalty that has none of the kinds that an article may require.
     private static readonly Penalty Unnamed = new(false, null, [""]);
 
-    /// <summary>As the case stands.</summary>
+    /// <summary>Lists the mandates that are due in the current state of the case.</summary>
     public IReadOnlyList<Mandate> Open(Case caseFile, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
         [.. Ahead(caseFile, procedures, today).Where(each => !each.Later)];
 
-    /// <summary>The same with what will be owed once it is decided.</summary>
+    /// <summary>Lists the open mandates, including those that become due once the case is decided.</summary>
     public IReadOnlyList<Mandate> Ahead(Case caseFile, IReadOnlyList<SubProcedure> procedures, DateOnly today)
     {
         var proposed = caseFile.State is CaseState.Investigating or CaseState.Suspended ? null : caseFile.Notice?.Penalty ?? caseFile.Report?.Proposed;
         return Ahead(caseFile, caseFile.Decision?.Penalty ?? proposed, procedures, today);
     }
 
-    /// <summary>The penalties that are open. Before the report that is all which are ordered, the fine included.</summary>
+    /// <summary>Lists the required penalties that are still missing. Before the report these are all required penalties, including the fine.</summary>
     public IReadOnlyList<Mandate> Penalties(Case caseFile, IReadOnlyList<SubProcedure> procedures, DateOnly today)
     {
         var open = caseFile.State == CaseState.Investigating ? Ahead(caseFile, Unnamed, procedures, today) : Ahead(caseFile, procedures, today);
         return [.. open.Where(each => each.Kinds.Count > 0)];
     }
 
-    /// <summary>With this penalty. They go with a penalty; a daily fine leaves them to the case of the first fine.</summary>
+    /// <summary>Lists the mandates for the given penalty. Mandates exist only together with a penalty; for a daily fine they belong to the case of the first
+    /// fine.</summary>
     public List<Mandate> Ahead(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
         caseFile.Daily is not null
         || caseFile.DecidedElsewhere()

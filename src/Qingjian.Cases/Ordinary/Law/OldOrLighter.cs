@@ -4,15 +4,15 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Ordinary.Law;
 
-/// <summary>How a chosen basis stands to the law on the other side of a change: an old one to the new law, a new one to the old.</summary>
-/// <param name="Options">The tiers of the other law that may answer to it, as far as their conditions hold.</param>
+/// <summary>The comparison of a chosen basis with the other law: an old basis with the new law, or a new basis with the old law.</summary>
+/// <param name="Options">The tiers of the other law that may correspond to the basis, as far as their conditions are met.</param>
 /// <param name="Said">The result in a sentence.</param>
 internal sealed record LawComparison(IReadOnlyList<LawCandidate> Options, string Said)
 {
-    /// <summary>The one that it is held against: as the officer said, else that of the same item with the highest fine.</summary>
+    /// <summary>The tier that the basis is compared with: the officer's choice, or else the tier of the same item with the highest fine.</summary>
     public LawCandidate? Other { get; init; }
 
-    /// <summary>The options differ in their ranges, and nobody has said which holds.</summary>
+    /// <summary>The options differ in their ranges, and nobody has chosen which applies.</summary>
     public bool Undecided { get; init; }
 
     /// <summary>The chosen law is not the one that applies, or one of the two does not punish the act.</summary>
@@ -27,16 +27,16 @@ internal sealed record LawComparison(IReadOnlyList<LawCandidate> Options, string
     /// <summary>Range and fine under the law of the day of the act; null where it had nothing for this act and party.</summary>
     public FineUnder? Old { get; init; }
 
-    /// <summary>The same under the new law.</summary>
+    /// <summary>Range and fine under the new law.</summary>
     public FineUnder? New { get; init; }
 
-    /// <summary>What each provides beside the fine.</summary>
+    /// <summary>What each law provides besides the fine.</summary>
     public IReadOnlyList<Consequence> Consequences { get; init; } = [];
 
     /// <inheritdoc cref="LawOutcome.Only"/>
     public string? Only { get; init; }
 
-    /// <summary>The other law's highest fine in yuan, where that is below the chosen one's; nought where it does not fine.</summary>
+    /// <summary>The other law's highest fine in yuan, if it is below that of the chosen basis; zero if the other law has no fine.</summary>
     public Money? Ceiling { get; init; }
 
     /// <summary>Conditions that would bring further tiers of the other law among the options.</summary>
@@ -51,20 +51,20 @@ internal sealed record LawComparison(IReadOnlyList<LawCandidate> Options, string
 }
 
 /// <param name="Range">Null while its base is not known.</param>
-/// <param name="Fine">What this case costs under it; null while that is not known.</param>
+/// <param name="Fine">The fine for this case under that law; null while it is not known.</param>
 internal sealed record FineUnder(FineRange? Range, Money? Fine);
 
 /// <summary>What is to be imposed for one violation, as far as it is known.</summary>
-/// <param name="Fine">Nought where a penalty has none; null before it is weighed.</param>
+/// <param name="Fine">Zero if the penalty has no fine; null before the assessment.</param>
 /// <param name="Kinds">The kinds beside the fine.</param>
 internal sealed record Imposed(Money? Fine, IReadOnlyList<string> Kinds)
 {
     public static readonly Imposed Unknown = new(null, []);
 
-    /// <summary>The same facts weighed under the other law; null where the fine did not come of a table.</summary>
+    /// <summary>The assessment of the same facts under the other law; null if the fine did not come from a table.</summary>
     public OtherWeighing? Other { get; init; }
 
-    /// <summary>By a penalty; without one, by the weighing.</summary>
+    /// <summary>Takes the values from the penalty or, without a penalty, from the assessment.</summary>
     public static Imposed Of(Violation one, Penalty? penalty)
     {
         if (penalty is null)
@@ -79,12 +79,12 @@ internal sealed record Imposed(Money? Fine, IReadOnlyList<string> Kinds)
     }
 }
 
-/// <summary>Puts the bases of a case to <see cref="ChoiceOfLaw"/>, which has the rule.</summary>
+/// <summary>Passes the bases of a case to <see cref="ChoiceOfLaw"/>, which implements the rule.</summary>
 internal static class OldOrLighter
 {
     public const string Rule = ChoiceOfLaw.Articles;
 
-    /// <summary>What a person should know where candidates differ by time, or null.</summary>
+    /// <summary>A note for the user if the candidates belong to laws of different periods; otherwise null.</summary>
     public static string? Note(IReadOnlyList<LawCandidate> candidates, DateOnly actDay, DateOnly today)
     {
         var principle =
@@ -94,22 +94,22 @@ internal static class OldOrLighter
         return candidates.FirstOrDefault(c => c.InForceOnActDay && c.ValidTo < today) is { } ended ? principle + ChoiceOfLaw.Gone(ended.PenaltyLaw) : null;
     }
 
-    /// <summary>What a person should know of an act that began under one law and ended under the next, or null.</summary>
+    /// <summary>A note for the user about an act that began under one law and ended under the next; otherwise null.</summary>
     public static string? Lasting(IReadOnlyList<LawCandidate> candidates, DateOnly actFrom) =>
         candidates.FirstOrDefault(c => c.CameDuring(actFrom)) is { ValidFrom: { } since } newer
             ? $"违法行为始于{BeijingTime.InChinese(actFrom)}，持续到{newer.PenaltyLaw}施行（{BeijingTime.InChinese(since)}）以后，按行为终了时的法律列出候选；这是执法实践的做法，请对照本省规定。"
             : null;
 
-    /// <summary>Holds a choice against the other law; null where the law has not changed since the act.</summary>
+    /// <summary>Compares a choice with the other law; null if the law has not changed since the act.</summary>
     /// <param name="basis">The choice.</param>
-    /// <param name="candidates">Those of the day of the decision.</param>
+    /// <param name="candidates">The candidates on the day of the decision.</param>
     /// <param name="party">Whom it is against.</param>
     /// <param name="defied">An order to rectify was not obeyed.</param>
     /// <param name="today">Beijing day of the decision.</param>
     /// <param name="imposed">What is weighed, proposed or decided under the choice.</param>
     public static LawComparison? Compare(LawChoice basis, IReadOnlyList<LawCandidate> candidates, Party party, bool defied, DateOnly today, Imposed imposed)
     {
-        // A basis that other days have moved across the change has to be chosen again.
+        // If changed act dates have moved the act to the other side of the change of law, the basis has to be chosen again.
         if (candidates.FirstOrDefault(c => (c.Key, c.InForceOnActDay) == (basis.Chosen.Key, basis.Chosen.InForceOnActDay)) is not { } listed)
             return null;
         var facts = new ActFacts(ActDay(candidates), today, party.Forms())
@@ -154,6 +154,6 @@ internal static class OldOrLighter
         return [.. candidates.Where(c => keys.Contains(c.Key))];
     }
 
-    // Stored candidates know on which side of the act they stood, but not its day. This day parts them in the same way.
+    // Stored candidates record whether they were in force on the day of the act, but not the day itself. This returns a day that divides them in the same way.
     private static DateOnly ActDay(IEnumerable<LawCandidate> candidates) => candidates.Where(c => c.InForceOnActDay).Max(c => c.ValidFrom) ?? DateOnly.MinValue;
 }

@@ -7,7 +7,7 @@ using Qingjian.Judgement.Causes;
 namespace Qingjian.Cases.Ordinary.Law;
 
 /// <summary>Another case, penalty or violation of the same party that may be about the same act.</summary>
-/// <param name="Said">Which it is, as far as the caller may know.</param>
+/// <param name="Said">A description of the other matter, as far as the caller may know it.</param>
 /// <param name="Path">Its page; null where the caller may not read it.</param>
 /// <param name="Sure">It has the same cause or facts on some of the same days. Otherwise its cause, facts, days or party are only alike.</param>
 internal sealed record SameAct(string Said, string? Path, bool Sure)
@@ -15,12 +15,12 @@ internal sealed record SameAct(string Said, string? Path, bool Sure)
     internal string Id { get; init; } = "";
 }
 
-/// <summary>Why a case is about another act than a <see cref="SameAct"/> is.</summary>
+/// <summary>The reason why a case concerns a different act from a <see cref="SameAct"/>.</summary>
 /// <param name="Id">The other case or penalty; or the causes of two violations of this case.</param>
 /// <param name="Sure">As <see cref="SameAct.Sure"/>.</param>
 internal sealed record AnotherAct(string Id, bool Sure, string Reason, string ByName);
 
-/// <summary>一事不再罚 (处罚法 art 29): a party is fined once for one act, whichever clue, procedure or bureau it came by.</summary>
+/// <summary>一事不再罚 (处罚法 art 29): a party is fined only once for one act, regardless of the clue, procedure or bureau involved.</summary>
 internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns standIns)
 {
     public const string Label = "不是同一违法行为的理由";
@@ -35,7 +35,7 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
 
     private static readonly CaseState[] Dropped = [CaseState.NotFiled, CaseState.FilingRevoked, CaseState.Terminated];
 
-    /// <summary>About the likely doubles that nobody has explained.</summary>
+    /// <summary>The rules about likely duplicates that nobody has explained.</summary>
     public static readonly Rule<IReadOnlyList<SameAct>>[] Rules =
     [
         new("act-twice", "同一当事人的同一违法行为没有另案罚款", Article, all => Why(all.Where(each => each.Sure))) { Field = "anotherAct" },
@@ -48,8 +48,9 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
     [GeneratedRegex(@"[0-9]+[年月日时分]|[^\u4e00-\u9fff0-9]|当事人|你单位|该单位|该公司|的")]
     private static partial Regex LeftOutOfFacts { get; }
 
-    /// <summary>Why an act cannot be taken up on a thread, or null. Clues of one thread speak of the same place, so no reason helps there.</summary>
-    /// <param name="caseId">The case in which it is being worded; null before there is one.</param>
+    /// <summary>Refuses an act that another case of the thread already covers. The clues of one thread concern the same place, so no explanation is
+    /// accepted.</summary>
+    /// <param name="caseId">The case in which the act is being recorded; null before the case exists.</param>
     public static async Task<Refusal?> Twice(MattersDb db, string threadId, Violation one, string? caseId, CancellationToken ct)
     {
         var cases = await db.Set<Case>().AsNoTracking().Where(c => c.ThreadId == threadId && !Dropped.Contains(c.State)).ToListAsync(ct);
@@ -65,7 +66,8 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
             : null;
     }
 
-    /// <summary>The likely doubles of a case that neither side has explained. After its report only those count that have been fined.</summary>
+    /// <summary>Lists the likely duplicates of a case that neither side has explained. After the case's report, only those that have been fined
+    /// count.</summary>
     public async Task<IReadOnlyList<SameAct>> Open(Case caseFile, CancellationToken ct)
     {
         if (caseFile.Daily is not null)
@@ -88,7 +90,7 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
             && other.Filing.OtherActs.All(each => each.Id != caseFile.Id);
     }
 
-    /// <summary>Keeps a reason for all that are open now, and answers those that stay open.</summary>
+    /// <summary>Stores the reason for all unexplained duplicates, and returns those that remain unexplained.</summary>
     public async Task<IReadOnlyList<SameAct>> Explain(Case caseFile, string? reason, CancellationToken ct)
     {
         var open = await Open(caseFile, ct);
@@ -217,7 +219,7 @@ internal sealed partial class OneFine(MattersDb db, Rulebook book, IStandIns sta
         }
     }
 
-    // Null for another act; else whether it is surely the same.
+    // Returns null for a different act; otherwise whether the two are certainly the same act.
     private bool? Alike(Violation mine, Case other, Violation theirs)
     {
         var meets = mine.ActFrom <= theirs.ActTo && mine.ActTo >= theirs.ActFrom;

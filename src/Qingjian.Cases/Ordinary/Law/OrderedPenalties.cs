@@ -14,7 +14,7 @@ internal static class OrderedPenalties
 
     /// <param name="law">Knows the tiers.</param>
     /// <param name="caseFile">The case.</param>
-    /// <param name="penalty">What is proposed, told or decided; null before the report.</param>
+    /// <param name="penalty">The proposed, notified or decided penalty; null before the report.</param>
     /// <param name="fineBarred">A court has ruled a fine out.</param>
     /// <param name="today">Beijing day.</param>
     public static IEnumerable<Mandate> Lacking(CaseLaw law, Case caseFile, Penalty? penalty, bool fineBarred, DateOnly today)
@@ -55,7 +55,7 @@ internal static class OrderedPenalties
         where one.Law!.Holds(further, caseFile.Defied())
         select (one, further);
 
-    /// <summary>The kinds of the bureau's own that a penalty gives up for the other body's alternative.</summary>
+    /// <summary>The bureau's own kinds of penalty that are given up in favour of the other body's alternative.</summary>
     public static List<string> Replaced(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today) =>
         [
             .. from each in Of(law, caseFile, penalty, today)
@@ -73,7 +73,7 @@ internal static class OrderedPenalties
         return caseFile.Forgone.FindAll(each => lacking.Contains((each.Step, each.Article)));
     }
 
-    /// <summary>What another body approves or decides, one for each body; neither imposed nor forgone.</summary>
+    /// <summary>The penalties that another body must approve or decide and that are neither imposed nor forgone, one entry per body.</summary>
     public static IEnumerable<OwedReferral> ByOthers(CaseLaw law, Case caseFile, Penalty penalty, DateOnly today) =>
         Owed(law, caseFile, penalty, today)
             .Where(each =>
@@ -102,7 +102,7 @@ internal static class OrderedPenalties
         return penalty with { Referred = referred.Count > 0 ? referred : null };
     }
 
-    /// <summary>How every step begins that a government has to approve.</summary>
+    /// <summary>The prefix of every step that a government has to approve.</summary>
     public const string ToGovernment = "报请人民政府批准";
 
     private static string Whom(ImposedBy? by) =>
@@ -113,7 +113,7 @@ internal static class OrderedPenalties
             _ => "移送有权机关",
         };
 
-    /// <summary>As papers write it.</summary>
+    /// <summary>The article of a further penalty, in the form used in papers.</summary>
     public static string ArticleOf(Violation one, FurtherPenalty further) => further.Article is { } own ? CaseText.Article(own) : CaseText.Basis([one]);
 }
 

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary.Law;
 /// <summary>A penalty: a warning, a fine, other kinds, or several of them.</summary>
 /// <param name="Warning">警告.</param>
 /// <param name="Other">Further kinds from <see cref="PenaltyKinds"/>.</param>
-/// <param name="OtherBasis">The article that provides for the kinds which the basis of the case does not know.</param>
+/// <param name="OtherBasis">The article for the kinds of penalty that the basis of the case does not provide for.</param>
 /// <remarks>Stored penalties may repeat the fine as <c>amount</c>.</remarks>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Skip)]
 internal sealed record Penalty(bool Warning, Money? Fine, IReadOnlyList<string> Other, string? OtherBasis = null)
@@ -16,31 +16,31 @@ internal sealed record Penalty(bool Warning, Money? Fine, IReadOnlyList<string> 
     /// <summary>没收非法财物: which goods, and how many; null where none are named.</summary>
     public string? Goods { get; init; }
 
-    /// <summary>How the amount of the confiscated gains was established; null where nobody said.</summary>
+    /// <summary>How the amount of the confiscated gains was established; null if not stated.</summary>
     public string? GainsFound { get; init; }
 
     /// <summary>Name and number of the licence that is suspended or revoked; null where none is named.</summary>
     public string? Licence { get; init; }
 
-    /// <summary>What the articles order beside it and another body approves or decides; null where there is nothing.</summary>
+    /// <summary>Additional penalties that the articles require and that another body approves or decides; null if there are none.</summary>
     public IReadOnlyList<ReferredPenalty>? Referred { get; init; }
 
     /// <summary>Where an article leaves the choice between an order of the bureau and a penalty of another body, the latter was chosen.</summary>
     public bool Instead { get; init; }
 
-    /// <summary>What falls on each violation, in their order, where there are several; null for one.</summary>
+    /// <summary>The share of each violation, in their order, if there are several; null for a single violation.</summary>
     public IReadOnlyList<PenaltyPart>? Parts { get; init; }
 
-    /// <summary>What its fine is called where it is held against a threshold: that of several violations is their sum.</summary>
+    /// <summary>The term for the fine when it is compared with a threshold. For several violations it refers to their total.</summary>
     public string FineWord() => Parts?.Count(part => part.Fine is not null) > 1 ? "各项罚款合计" : "罚款";
 
     /// <summary>不予处罚.</summary>
     public bool IsNone() => this is { Warning: false, Fine: null, Other.Count: 0 };
 
-    /// <summary>Whether it holds a kind of <see cref="PenaltyKinds"/>, the warning included.</summary>
+    /// <summary>Whether the penalty includes a kind of <see cref="PenaltyKinds"/>, including the warning.</summary>
     public bool Has(string kind) => kind == PenaltyKinds.Warning ? Warning : Other.Contains(kind);
 
-    /// <summary>Yuan for one violation; null where it has no fine, or a change of the decision has named the sum alone.</summary>
+    /// <summary>The fine in yuan for one violation; null if it has no fine, or if a change of the decision stated only the total.</summary>
     public Money? FineFor(int violation) => Parts is null ? (violation == 1 ? Fine : null) : Parts.ElementAtOrDefault(violation - 1)?.Fine;
 
     /// <summary>Why one of several violations is not punished, as a paper says it; null where it is.</summary>
@@ -53,10 +53,10 @@ internal sealed record Penalty(bool Warning, Money? Fine, IReadOnlyList<string> 
 /// <param name="When">What the article adds, e.g. 有许可证的; null for nothing.</param>
 internal sealed record ReferredPenalty(string Step, string Article, string? When);
 
-/// <param name="Fine">Yuan; the fine of the penalty is their sum.</param>
-/// <param name="Pardon">Why it is not punished.</param>
+/// <param name="Fine">In yuan; the fine of the whole penalty is the sum of its parts.</param>
+/// <param name="Pardon">Why this violation is not punished.</param>
 internal sealed record PenaltyPart(Money? Fine, string? Pardon)
 {
-    /// <summary>Those other kinds of the penalty, the warning included, that its article provides for.</summary>
+    /// <summary>The penalty's other kinds, including the warning, that this violation's article provides for.</summary>
     public IReadOnlyList<string> Kinds { get; init; } = [];
 }

@@ -3,19 +3,19 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Ordinary.Law;
 
-/// <summary>Kinds of penalty beside warning and fine (办法30 art 8). Which of them are heavy says <see cref="ThresholdForCase.Heavy"/>.</summary>
+/// <summary>Kinds of penalty besides warning and fine (办法30 art 8). <see cref="ThresholdForCase.Heavy"/> decides which of them are heavy.</summary>
 internal static class PenaltyKinds
 {
     public const string Warning = "警告",
         Confiscation = "没收违法所得",
         Goods = "没收非法财物";
 
-    /// <summary>The kinds that an order of their own carries out, and the kind of that side track.</summary>
+    /// <summary>The kinds of penalty that are enforced by a separate order, and the type of that sub-procedure.</summary>
     public const string Limit = "限制开展生产经营活动",
         Stop = "责令停产整治",
         CurbTrack = "curb";
 
-    /// <summary>The step that waits while <see cref="CurbDue"/> holds.</summary>
+    /// <summary>The step that is pending while <see cref="CurbDue"/> is true.</summary>
     public const string CurbStep = "责令限产停产";
 
     public static readonly IReadOnlyList<string> All = [.. FurtherPenalty.Known.Where(kind => kind != Warning)];

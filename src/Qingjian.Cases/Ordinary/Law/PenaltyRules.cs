@@ -8,16 +8,17 @@ internal sealed record Proposal(CaseWork Work, Penalty Penalty)
 {
     public Case Case => Work.Case;
 
-    /// <summary>The Beijing day whose law it is held against: that of the decision, or today before it.</summary>
+    /// <summary>The Beijing day whose law applies to the penalty: the day of the decision, or today if there is no decision yet.</summary>
     public DateOnly On => Case.FirstDecision()?.On ?? Work.Today;
 
-    /// <summary>It punishes, and rests on a report that was made here. What was investigated elsewhere has its proof in the paper file.</summary>
+    /// <summary>Whether this is an actual penalty based on a report made in this system. A case investigated elsewhere has its proof in the paper
+    /// file.</summary>
     public bool OnOwnReport => !Penalty.IsNone() && Case.Report is not { PaperId: Elsewhere.Id };
 
-    /// <summary>What was decided, told or proposed last.</summary>
+    /// <summary>The penalty most recently decided, notified or proposed.</summary>
     public static Proposal Latest(CaseWork work) => new(work, work.Case.Decision?.Penalty ?? work.Case.Notice?.Penalty ?? work.Case.Report!.Proposed);
 
-    /// <summary>The basis of each violation that it punishes. That of a daily fine was judged in the case of the first fine.</summary>
+    /// <summary>The basis of each punished violation. The basis of a daily fine was already checked in the case of the first fine.</summary>
     public IEnumerable<(AppliedBasis, string)> Bases() =>
         from one in Case.Daily is null && !Penalty.IsNone() ? Case.Punished(Penalty) : []
         where one.Law is not null
@@ -30,7 +31,7 @@ internal sealed record Proposal(CaseWork Work, Penalty Penalty)
         select (basis, Case.About(one.Number, ""));
 }
 
-/// <summary>What a penalty has to be. The report and the decision both test these lists, and so does the check of the file.</summary>
+/// <summary>The requirements on a penalty. The report, the decision and the check of the file all test these rules.</summary>
 internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFine once, ImportedDataRule imported)
 {
     public const string DaysAgree = "违法事实中的日期与登记的终了日适用同一法律";
@@ -65,13 +66,14 @@ internal sealed class PenaltyRules(Mandates mandates, ElementLaw elements, OneFi
             ]),
         ];
 
-    /// <summary>A second fine for one act. The report can explain a likely double, and the decision meets those that were fined since.</summary>
+    /// <summary>The rules against a second fine for one act. The report can explain a likely duplicate, and the decision checks for duplicates fined since
+    /// then.</summary>
     public IEnumerable<Rule<Proposal>> FinedOnce =>
         OneFine.Rules.Select(rule => rule.For<Proposal>(it => it.Work.Once(() => once.Open(it.Case, it.Work.Cancellation))).When(it => it.Penalty.Fine is not null));
 
     public Rule<Proposal> SamplingEntered => MeasurementRules.Entered.For<Proposal>(Measured);
 
-    /// <summary>What the report has to say.</summary>
+    /// <summary>The rules on the details that the report must state.</summary>
     public static Rule<Proposal>[] Particulars =>
         [
             new(

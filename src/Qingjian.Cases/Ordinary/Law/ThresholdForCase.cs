@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.Law;
 /// <param name="Person">Yuan for a natural person.</param>
 /// <param name="Organisation">Yuan for a legal person or other organisation.</param>
 /// <param name="Inclusive">Whether the figure itself opens the hearing (ruling U7: offered at exactly the figure too).</param>
-/// <param name="Source">Where it stands.</param>
+/// <param name="Source">The provision that sets the threshold.</param>
 internal sealed record ThresholdForCase(decimal Person, decimal Organisation, bool Inclusive, string Source)
 {
     public decimal For(PartyKind kind) => kind == PartyKind.Person ? Person : Organisation;

@@ -1,9 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Law;
 
-/// <summary>
-/// Tiers that part at an amount (违法所得50万元以上). Papers print that condition beside the amount of the case, so the two must agree. Only a condition
-/// that says this and nothing else is read.
-/// </summary>
+/// <summary>Checks tiers that are divided at an amount (违法所得50万元以上). Papers print that condition beside the amount of the case, so the two must agree. Only a
+/// condition that consists of such a boundary alone is parsed.</summary>
 internal static partial class TierAmounts
 {
     public const string Gains = "违法所得";

@@ -29,7 +29,7 @@ internal sealed class AnswerStatement(CaseServices services) : CaseAction<Answer
     {
         var (caseFile, defence) = (work.Case, work.Case.Defence!);
         var paper = await work.Issue("DOC19", _ => StatementReview.Blocks(caseFile, request.Findings, work.Caller.Name, work.Today));
-        // A supplement is answered beside what was answered before.
+        // The answers to a supplement are added to the earlier answers.
         IReadOnlyList<ArgumentFinding> earlier = defence.Unanswered ? defence.Findings : [];
         caseFile.Defence = defence with
         {

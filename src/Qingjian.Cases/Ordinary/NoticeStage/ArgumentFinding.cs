@@ -2,9 +2,9 @@ namespace Qingjian.Cases.Ordinary.NoticeStage;
 
 /// <summary>One argument of the party, and the answer to it.</summary>
 /// <param name="Argument">What the party says.</param>
-/// <param name="Accepted">The argument holds.</param>
-/// <param name="Reason">Why; of one that holds in part, which part does and which does not.</param>
-/// <param name="Partly">It holds in part (部分采纳), whatever <paramref name="Accepted"/> says.</param>
+/// <param name="Accepted">Whether the argument is accepted.</param>
+/// <param name="Reason">The reason; for a partly accepted argument, which part is accepted and which is not.</param>
+/// <param name="Partly">The argument is accepted in part (部分采纳), regardless of <paramref name="Accepted"/>.</param>
 internal sealed record ArgumentFinding(string Argument, bool Accepted, string Reason, bool? Partly = null)
 {
     /// <summary>采纳, 部分采纳 or 不采纳.</summary>
@@ -13,7 +13,7 @@ internal sealed record ArgumentFinding(string Argument, bool Accepted, string Re
         : accepted ? "采纳"
         : "不采纳";
 
-    /// <summary>E.g. 采纳1条，部分采纳1条，不采纳0条; those that hold in part are named only where there are any.</summary>
+    /// <summary>E.g. 采纳1条，部分采纳1条，不采纳0条. Partly accepted arguments are mentioned only if there are any.</summary>
     public static string Counted(IReadOnlyList<ArgumentFinding> findings)
     {
         var (partly, whole) = (findings.Count(each => each.Partly == true), findings.Count(each => each is { Accepted: true, Partly: not true }));

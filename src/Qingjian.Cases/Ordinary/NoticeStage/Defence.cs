@@ -9,16 +9,16 @@ internal sealed record Notice(string PaperId, Penalty Penalty, bool HearingOffer
     /// <summary>Beijing day of receipt; starts the five working days.</summary>
     public DateOnly? ReceivedOn { get; init; }
 
-    /// <summary>Of a notice that was made before the case was imported; any other has its number on its paper.</summary>
+    /// <summary>The number of a notice issued before the case was imported. Any other notice has its number on its paper.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Number { get; init; }
 
-    /// <summary>Whether its penalty has to be discussed, by the rules of its day; null in one of an earlier release.</summary>
+    /// <summary>Whether the penalty requires collective discussion, under the rules of the notice's day; null in a notice of an earlier release.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DiscussionNeed? Discussed { get; init; }
 }
 
-/// <summary>陈述申辩: what the party said, asked or gave up, and what was made of it.</summary>
+/// <summary>陈述申辩: the party's statements, requests and waivers, and the agency's answers.</summary>
 internal sealed record Defence
 {
     public string? Statement { get; init; }
@@ -34,7 +34,7 @@ internal sealed record Defence
     /// <summary>Signed paper of the waiver, or null where the enterprise signed it in its own account.</summary>
     public string? WaiverFileId { get; init; }
 
-    /// <summary>The same of a hearing that was waived afterwards, by itself.</summary>
+    /// <summary>The signed paper of a hearing that was waived later, separately.</summary>
     public string? HearingWaiverFileId { get; init; }
     public string? WaiverText { get; init; }
     public bool HearingWaived { get; init; }
@@ -52,7 +52,7 @@ internal sealed record Defence
     /// <summary>A statement that nobody has answered yet.</summary>
     public bool Unanswered => Statement is not null && AnsweredAt is null;
 
-    /// <summary>What is still to be answered when the notice falls: it goes along, a waiver does not.</summary>
+    /// <summary>The part of the defence that carries over when the notice is withdrawn: what is still unanswered remains, but a waiver does not.</summary>
     public Defence? Open(HearingRecord? hearing)
     {
         var asked = hearing?.RecordedAt is null ? HearingAskedAt : null;

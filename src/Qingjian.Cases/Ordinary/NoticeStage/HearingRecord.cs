@@ -9,7 +9,7 @@ internal sealed record HearingRecord(DateTimeOffset At, string Place, string Cha
     /// <summary>听证员.</summary>
     public IReadOnlyList<Assessor> Assessors { get; init; } = [];
 
-    /// <summary>What keeps it from being public; null where it is public.</summary>
+    /// <summary>The ground on which the hearing is not public; null if it is public.</summary>
     public HearingSecret? Secret { get; init; }
 
     /// <summary>What of the case falls under that ground.</summary>
@@ -27,14 +27,14 @@ internal sealed record HearingRecord(DateTimeOffset At, string Place, string Cha
     /// <summary>The Beijing day from which the time to decide is counted again, whenever the record is typed.</summary>
     public DateOnly DayAfter() => BeijingTime.DayOf(At).AddDays(1);
 
-    /// <summary>Whether the recorder, who is typed and may bear unit and title, is the person of this name.</summary>
+    /// <summary>Whether the recorder is the person of this name. The recorder's name is free text and may include unit and title.</summary>
     public bool RecordedBy(string name)
     {
         var words = RecorderName.Split([.. RecorderName.Where(each => !char.IsLetter(each) && each != '·'), ' '], StringSplitOptions.RemoveEmptyEntries);
         return words.Contains(name) || string.Concat(words) == name;
     }
 
-    /// <summary>The chair and those beside him.</summary>
+    /// <summary>The chair and the assessors.</summary>
     public IEnumerable<(string PersonId, string Name)> Bench() => [(ChairId, ChairName), .. Assessors.Select(each => (each.PersonId, each.Name))];
 }
 

@@ -12,10 +12,11 @@ internal sealed record PartyWait(Case Case, DeadlineInstance? Window, DateOnly O
         new(work.Case, await work.Once(() => work.Clocks.Latest(work.Case.Id, "statement", work.Cancellation)), work.Today);
 }
 
-/// <summary>The party is heard, and the case reviewed and discussed, before it is decided. These read no database, so the inbox reads them too.</summary>
+/// <summary>The rules that the party is heard, and the case reviewed and discussed, before the decision. They read no database, so the inbox uses them
+/// too.</summary>
 internal static class HearingRules
 {
-    /// <summary>The step of the heads for which nobody has to ask them.</summary>
+    /// <summary>The step that the heads take without anybody requesting it.</summary>
     public const string Discuss = "集体讨论";
 
     private const string Told = "生态环境行政处罚办法第四十四条",
@@ -69,7 +70,7 @@ internal static class HearingRules
         Defect = 15,
     };
 
-    /// <summary>A hearing that the party has asked for.</summary>
+    /// <summary>The rules for a hearing that the party has requested.</summary>
     public static readonly Rule<Case>[] Hearing =
     [
         new(

@@ -5,11 +5,12 @@ using Qingjian.Judgement.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.NoticeStage;
 
-/// <summary>通知听证 (DOC20, 处罚法 art 64): in time, before people who did not investigate. The time to decide stands still until the hearing is recorded.</summary>
+/// <summary>通知听证 (DOC20, 处罚法 art 64): gives notice in time of a hearing before people who did not investigate. The time to decide is paused until the hearing
+/// is recorded.</summary>
 [Issues("DOC20")]
 internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOfficers people) : CaseAction<NoticeHearing.Request>(services)
 {
-    // The house's own limit.
+    // A limit set by this program.
     private const int MaxAssessors = 4;
 
     /// <param name="ChairId">主持人; may not have investigated the case.</param>
@@ -26,7 +27,7 @@ internal sealed class NoticeHearing(CaseServices services, Rulebook book, IOffic
         [FormField("听证员", Picker = Picker.ColleagueId, Optional = true, Hint = "可以不设，不得是本案调查人员。")]
         public IReadOnlyList<string>? AssessorIds { get; init; }
 
-        /// <summary>What keeps it from being public; null holds it in public.</summary>
+        /// <summary>The ground on which the hearing is not public; null for a public hearing.</summary>
         [FormField("不公开举行的事由", Optional = true, Hint = "公开举行的不选。")]
         public HearingSecret? Secret { get; init; }
 

@@ -22,7 +22,7 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
             work.Today
         );
 
-    /// <summary>The window for whoever enters something. A letter may arrive after the last day, so it stays open for an officer.</summary>
+    /// <summary>Loads the window for the user who makes an entry. It stays open for an officer, because a letter may arrive after the last day.</summary>
     public static async Task<PartyWindow> ToEnter(CaseWork work) => (await work.Once(() => Of(work))) with { OnPaper = work.Caller.EnterpriseId is null };
 
     private bool OnPaper { get; init; }
@@ -48,7 +48,7 @@ internal sealed record PartyWindow(Case Case, DeadlineInstance? Statement, Deadl
         new("window-closed", "当事人在申请听证的期限内提出", "", it => it.OnPaper ? null : Ended(it.Hearing!, "申请听证", it.Today)),
     ];
 
-    /// <summary>Only a notice that stands can be waived, and who has stated his case has only the hearing left to waive.</summary>
+    /// <summary>Rights can be waived only under a served notice that is still valid. A party that has made a statement can only waive the hearing.</summary>
     public static readonly Rule<Case>[] ToWaive =
     [
         new("case-state", "事先告知书已经送达", Article, it => it.Notice?.ReceivedOn is null, "事先告知书尚未送达，不能放弃陈述申辩。请在告知书送达后办理。"),

@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary.Papers;
 
 namespace Qingjian.Cases.Ordinary.NoticeStage;
 
-/// <summary>听证报告 (DOC22): the chair tells the heads what was disputed and what he proposes. It lies in the 副卷.</summary>
+/// <summary>听证报告 (DOC22): the chair reports the disputed points and a proposal to the heads. The report is filed in the 副卷.</summary>
 [Issues("DOC22")]
 internal sealed class ReportHearing(CaseServices services) : CaseAction<ReportHearing.Request>(services)
 {

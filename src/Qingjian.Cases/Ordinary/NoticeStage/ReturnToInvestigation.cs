@@ -4,10 +4,8 @@ using Qingjian.Cases.Ordinary.Serving;
 
 namespace Qingjian.Cases.Ordinary.NoticeStage;
 
-/// <summary>
-/// 退回补充调查 (办法30 art 40): by the reviewer, the legal reviewer or the head, whose stage it is. Later stages begin anew; their papers stay on the
-/// file, and so does what the party said and nobody answered. Notices that were not served are void.
-/// </summary>
+/// <summary>退回补充调查 (办法30 art 40): by the reviewer, the legal reviewer or the head, depending on the stage. Later stages start again; their papers stay on file,
+/// as do the party's unanswered statements. Notices that were not served become void.</summary>
 internal sealed class ReturnToInvestigation(CaseServices services) : CaseAction<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.Reviewer;
@@ -16,7 +14,7 @@ internal sealed class ReturnToInvestigation(CaseServices services) : CaseAction<
 
     protected override Task<Refusal?> Execute(CaseWork work, ReasonRequest request) => SendBack(work);
 
-    /// <summary>All that going back does, but for the state.</summary>
+    /// <summary>Applies every effect of sending the case back, except the change of state.</summary>
     public static async Task<Refusal?> SendBack(CaseWork work)
     {
         var caseFile = work.Case;

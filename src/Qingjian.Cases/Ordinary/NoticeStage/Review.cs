@@ -11,13 +11,13 @@ internal sealed record Review(
     DateTimeOffset At
 )
 {
-    /// <summary>Of a legal review: what qualified the reviewer that day (处罚法 art 58); null where the register said nothing.</summary>
+    /// <summary>For a legal review: the reviewer's qualification on that day (处罚法 art 58); null if the register had none.</summary>
     public string? Qualification { get; init; }
 
-    /// <summary>Of a legal review: the reviewer has held the typed basis of the case against the law.</summary>
+    /// <summary>For a legal review: the reviewer has compared the typed basis of the case with the law.</summary>
     public bool ConfirmsTypedBasis { get; init; }
 
-    /// <summary>The review that an act with ticks has just made.</summary>
+    /// <summary>The review that an action with ticks has just made.</summary>
     public static Review Of(CaseWork work, string opinion, string paperId) =>
         new(
             [.. work.Approval!.Items.Select(item => new ReviewItem(item.Name, item.Passed, item.Note))],

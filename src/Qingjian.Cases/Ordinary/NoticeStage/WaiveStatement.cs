@@ -1,7 +1,7 @@
 namespace Qingjian.Cases.Ordinary.NoticeStage;
 
-/// <summary>放弃陈述申辩 (办法30 art 44): signed by the party in its own account, or on paper that an officer enters. Who has stated his case or waived that
-/// may still waive the hearing.</summary>
+/// <summary>放弃陈述申辩 (办法30 art 44): signed by the party in its own account, or on paper that an officer enters. A party that has made or waived its statement may
+/// still waive the hearing.</summary>
 internal sealed class WaiveStatement(CaseServices services, FileStore files) : CaseAction<WaiveStatement.Request>(services)
 {
     /// <param name="Confirmed">The party has read what it gives up and agrees.</param>

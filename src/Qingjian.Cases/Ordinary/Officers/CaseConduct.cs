@@ -14,7 +14,7 @@ internal sealed class CaseConduct(MattersDb db) : IConduct
         if (kind is not ("penalty" or "open-case" or "false-data" or "evasion"))
             return [];
         var cases = db.OnRecord<Case>().Where(c => c.EnterpriseId != null && (enterpriseIds == null || enterpriseIds.Contains(c.EnterpriseId)));
-        // Whatever happened to a case on a day, it was last acted on no earlier.
+        // A case that had an event on a day was last acted on no earlier than that day, so this filter loses nothing.
         var since = BeijingTime.StartOf(from);
         var lately = cases.Where(c => c.ActedAt >= since);
         var deeds = kind switch

@@ -14,12 +14,12 @@ internal enum CaseRoleKind
     Decider,
     CloseApprover,
 
-    /// <summary>Investigated until he was replaced; stays apart from all that an investigator does.</summary>
+    /// <summary>An investigator who was replaced. The same separation of duties applies as to a current investigator.</summary>
     FormerInvestigator,
 
     /// <summary>听证员, beside the chair.</summary>
     HearingAssessor,
 
-    /// <summary>Was to sit in the hearing and withdrew.</summary>
+    /// <summary>Was appointed to the hearing panel and then recused.</summary>
     WithdrawnFromHearing,
 }

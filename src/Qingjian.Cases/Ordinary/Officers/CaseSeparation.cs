@@ -37,17 +37,17 @@ internal static class CaseSeparation
         return null;
     }
 
-    /// <summary>The same for whoever acts: what his account did before it was joined to him counts too.</summary>
+    /// <summary>Checks the separation for the caller, including what their account did before it was linked to their person record.</summary>
     public static Refusal? Check(IReadOnlyList<CaseRole> roles, Caller caller, CaseRoleKind wanted) =>
         Check(roles, caller.PersonId, wanted) ?? (caller.FormerPersonId is { } former ? Check(roles, former, wanted) : null);
 
-    /// <summary>The rule of a step whose doer takes a role.</summary>
+    /// <summary>Builds the rule for a step in which the user takes on a role.</summary>
     /// <param name="usual">The role as the list of conditions names it.</param>
     /// <param name="role">The role in one case.</param>
     public static Rule<CaseWork> Rule(CaseRoleKind usual, Func<Case, CaseRoleKind?> role)
     {
         var others = Apart.Where(pair => pair.A == usual || pair.B == usual).Select(pair => pair.A == usual ? pair.B : pair.A).ToList();
-        // Where several roles exclude it, the refusal cites the article only for the one that the law names.
+        // If several roles conflict with this role, the refusal cites the article only for the conflict that the law names.
         var article = others is [Investigator] ? ArticleOf(usual) : null;
         return new("same-person", $"办理人不是本案的{string.Join('、', others.Select(WordOf))}", article ?? "", it =>
             Check(it.Case.Roles, it.Caller, role(it.Case)!.Value)

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.Officers;
 [Issues("RECUSAL")]
 internal sealed class DecideRecusal(CaseServices services, Successor successor) : CaseAction<DecideRecusal.Request>(services)
 {
-    /// <param name="Granted">He withdraws.</param>
+    /// <param name="Granted">Whether the recusal is granted.</param>
     /// <param name="Reason">Why, or why not.</param>
     /// <param name="SuccessorId">Who takes over from an officer who withdraws.</param>
     internal sealed record Request(

@@ -2,7 +2,8 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Cases.Ordinary.Officers;
 
-/// <summary>Open tasks and cases take a corrected name, and say so in their time lines. Records, papers, evidence and ended matters keep the old one.</summary>
+/// <summary>Open tasks and cases take a corrected name, and record that in their histories. Records, papers, evidence and ended matters keep the old
+/// name.</summary>
 [StoredName("FollowPersonName", Title = "在办任务和案件的人员姓名随之更正")]
 internal sealed class FollowPersonName(MattersDb db, Workflow<FieldTask> tasks, Workflow<Case> cases) : IHandle<PersonRenamed>
 {

@@ -2,12 +2,13 @@ using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Cases.Ordinary.Officers;
 
-/// <summary>What the heads (负责人) have to discuss and who votes as one, as <c>law/heads</c> says. Not every deputy has an account, so his title tells.</summary>
+/// <summary>Which cases the heads (负责人) have to discuss and who votes as a head, according to <c>law/heads</c>. Not every deputy has an account, so the job
+/// title decides.</summary>
 internal sealed class Heads(IOptions<StorageOptions> storage) : IHeadTitles
 {
     private readonly LawTable<Body> table = new(storage.Value, "heads");
 
-    /// <summary>Whether he is one by the rule of a Beijing day.</summary>
+    /// <summary>Whether the person is a head under the rule in force on a Beijing day.</summary>
     public bool Include(PersonCard person, DateOnly day) => Include(person.Organisation.Kind, person.JobTitle, day);
 
     public bool Include(OrganisationKind unit, string jobTitle, DateOnly day) =>

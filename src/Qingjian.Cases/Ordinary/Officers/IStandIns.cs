@@ -2,19 +2,17 @@ using Qingjian.Cases.Ordinary.Parties;
 
 namespace Qingjian.Cases.Ordinary.Officers;
 
-/// <summary>
-/// A penalty on the spot has no case, but from its handing over the law treats it like any served decision. A <see cref="Case"/> that is no row stands in
-/// for it, so that review, publication and collection have one set of rules.
-/// </summary>
+/// <summary>An on-the-spot penalty has no case, but once it is handed over the law treats it like any served decision. A <see cref="Case"/> that is not stored
+/// stands in for it, so that review, publication and collection share one set of rules.</summary>
 internal interface IStandIns
 {
-    /// <summary>The stand-in as the pending change leaves the penalty; null where the caller sees no penalty of this id.</summary>
+    /// <summary>Builds the stand-in from the penalty, including pending changes; null if the caller can see no penalty with this id.</summary>
     Task<Case?> Find(string id, CancellationToken ct);
 
-    /// <summary>The stand-ins of the fines that stand against a party and were imposed between two Beijing days, whoever may see them.</summary>
-    /// <param name="meant">Whether a party, with the id of its source, is the one.</param>
+    /// <summary>The stand-ins of the fines in force against a party that were imposed between two Beijing days, regardless of who may see them.</summary>
+    /// <param name="meant">Whether a party, given with the id of its source, is the party being searched for.</param>
     Task<IReadOnlyList<Case>> Fined(DateOnly from, DateOnly to, Func<Party, string?, bool> meant, CancellationToken ct);
 
-    /// <summary>Brings what an act did to a stand-in to its penalty, with the next commit.</summary>
+    /// <summary>Copies what an action changed in a stand-in case to its penalty, with the next commit.</summary>
     Task Keep(Case standIn, CancellationToken ct);
 }

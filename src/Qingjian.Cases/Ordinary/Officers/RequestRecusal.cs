@@ -5,7 +5,7 @@ internal sealed class RequestRecusal(CaseServices services) : CaseAction<Request
 {
     /// <param name="Name">An officer of the case or somebody who is to sit in its hearing, as the papers name him.</param>
     /// <param name="Reason">Why.</param>
-    /// <param name="Own">The officer asks it for himself.</param>
+    /// <param name="Own">Whether the officer requests their own recusal.</param>
     internal sealed record Request(
         long Version,
         [FormField("申请回避的人员", Code = "no-person")] string Name,

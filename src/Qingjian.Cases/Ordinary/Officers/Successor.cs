@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Cases.Ordinary.Officers;
 
-/// <summary>Puts another officer in the place of one. Who has investigated stays apart from review and decision, and does not come back.</summary>
+/// <summary>Replaces an officer of a case with another. A former investigator stays excluded from review and decision, and cannot return to the case.</summary>
 internal sealed class Successor(IOfficers officers)
 {
     public Rule<(CaseWork Work, string? Id)>[] Rules =>
@@ -50,7 +50,7 @@ internal sealed class Successor(IOfficers officers)
             },
         ];
 
-    /// <returns>The one who takes over, or why he may not.</returns>
+    /// <returns>The officer who takes over, or the reason why they may not.</returns>
     public async Task<Outcome<Officer>> Takes(CaseWork work, string leavesId, string? comesId)
     {
         var caseFile = work.Case;

@@ -4,7 +4,7 @@ using Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
-/// <summary>Who can take the steps of a case that are not its officers'.</summary>
+/// <summary>Finds who can take the steps of a case that its officers do not take.</summary>
 internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting meeting)
 {
     public const string Heads = "局领导",
@@ -21,16 +21,17 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
     ];
 
     /// <summary>Somebody who may vote in a discussion.</summary>
-    /// <param name="Own">He is a head of the agency in whose name the case is decided.</param>
+    /// <param name="Own">Whether the person is a head of the agency in whose name the case is decided.</param>
     internal sealed record Head(string PersonId, string Name, string Title, bool Own);
 
     /// <summary>Somebody who may chair the hearing, and has the post that it takes to enter its minutes.</summary>
     internal sealed record Chair(string PersonId, string Name);
 
-    /// <param name="Names">By what a goal calls each desk: those who hold it for the case, the nearest level alone. Empty where nobody does.</param>
+    /// <param name="Names">By the name that a goal gives each role: the people who hold that role for the case, at the nearest level only. Empty where nobody
+    /// does.</param>
     internal sealed record Staff(IReadOnlyDictionary<string, IReadOnlyList<string>> Names, IReadOnlyList<Head> Voters, IReadOnlyList<Chair> Chairs)
     {
-        /// <summary>One or two names, or else the desk.</summary>
+        /// <summary>One or two people's names, or else the name of the role.</summary>
         public string Of(string desk) => Names[desk] is { Count: 1 or 2 } few ? string.Join('或', few) : desk;
     }
 
@@ -58,7 +59,8 @@ internal sealed class CaseDesks(MattersDb db, IOfficials officials, HeadsMeeting
             var fit = Fit(permission, role);
             var nearest = fit.Max(post => (int?)post.Division.Length);
             var near = fit.Where(post => post.Division.Length == nearest).DistinctBy(post => post.PersonId).ToList();
-            // The chair would review his own hearing. No article forbids it, so he does where his bureau has nobody else.
+            // Leaves out the hearing's chair, who would otherwise review their own hearing. No article forbids that, so the chair stays if the bureau has
+            // nobody else.
             if (role == CaseRoleKind.LegalReviewer && near.Count > 1)
                 near.RemoveAll(post => post.PersonId == caseFile.Hearing?.ChairId);
             return near.ConvertAll(post => post.Name);

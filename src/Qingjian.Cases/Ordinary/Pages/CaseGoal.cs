@@ -10,9 +10,9 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
-/// <summary>The act that a case is on its way to, and what must happen before it.</summary>
-/// <param name="Act">Name of the act in camelCase, e.g. <c>decide</c>.</param>
-/// <param name="Word">Its word.</param>
+/// <summary>The action that a case is heading for, and what must happen before it.</summary>
+/// <param name="Act">Name of the action in camelCase, e.g. <c>decide</c>.</param>
+/// <param name="Word">The action's label.</param>
 /// <param name="By">Who does it.</param>
 /// <param name="Lacks">What is still missing, in the order in which it is done.</param>
 internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyList<Lack> Lacks)
@@ -23,10 +23,10 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
     /// <summary>The reason with its article, where the case has left its usual way.</summary>
     public string? Why { get; init; }
 
-    /// <summary>What speaks against the act without forbidding it.</summary>
+    /// <summary>What speaks against the action without forbidding it.</summary>
     public string? Warning { get; init; }
 
-    /// <summary>The same with what party and agency lack, where it is a notice or decision.</summary>
+    /// <summary>Adds the missing details of the party and the agency, if the goal is a notice or decision.</summary>
     public CaseGoal After(IReadOnlyList<Refusal> incomplete) =>
         Act is "issueNotice" or "decide" or "decideNoPenalty"
             ? this with
@@ -45,7 +45,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
             }
             : this;
 
-    /// <summary>The same with the monitoring reports whose sampling is not entered, or has a fault.</summary>
+    /// <summary>Adds the monitoring reports whose sampling is not entered or has a fault.</summary>
     public CaseGoal Unsampled(Measurements measured) =>
         Act is "submitReport"
             ? this with
@@ -63,7 +63,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
             }
             : this;
 
-    /// <summary>The same with the elements that have no evidence: the report waits for them, and whoever signs later is warned.</summary>
+    /// <summary>Adds the elements that have no evidence: they block the report, and whoever signs later gets a warning.</summary>
     public CaseGoal Unproven(string? gaps) =>
         gaps is null ? this
         : Act is "submitReport"
@@ -78,7 +78,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         : Act is "issueNotice" or "decide" ? this with { Warning = $"{gaps}没有证据。证据不足的不得处罚（行政处罚法第四十条），可以退回补充调查。" }
         : this;
 
-    /// <summary>The same with the hint of a crime for which report and decision wait.</summary>
+    /// <summary>Adds the open hint of a crime, which blocks the report and the decision.</summary>
     public CaseGoal Hinted(OpenHint? hint, Case caseFile, string reader) =>
         hint is not null && Act is "submitReport" or "issueNotice" or "decide" or "decideNoPenalty"
             ? this with
@@ -87,7 +87,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
             }
             : this;
 
-    /// <summary>The same with the side track that the decision will have to wait for, said before the decision is the goal.</summary>
+    /// <summary>This goal with a warning of the sub-procedure that the decision will have to wait for, given before the decision is the goal.</summary>
     public CaseGoal Awaiting(IReadOnlyList<SubProcedure> procedures) =>
         Act is "submitReport" or "issueNotice" && procedures.Any(procedure => procedure.BeforeDeciding(null)?.Code == "crime-pending")
             ? this with
@@ -96,7 +96,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
             }
             : this;
 
-    /// <summary>The same for the chair of the hearing, who leaves the legal review to others unless the desk is his alone.</summary>
+    /// <summary>This goal as shown to the chair of the hearing, who leaves the legal review to others unless he is the only legal reviewer.</summary>
     public CaseGoal Chaired(HearingRecord? hearing, CaseDesks.Staff staff, string reader) =>
         hearing?.ChairId != reader || staff.Names[Legal].Contains(hearing.ChairName)
             ? this
@@ -111,9 +111,9 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
     /// <param name="window">The party's time to be heard, running or over; null where none began.</param>
     /// <param name="needs">Which reviews it needs.</param>
     /// <param name="owed">Fine and late fee not yet paid, in yuan.</param>
-    /// <param name="procedures">What runs beside it.</param>
+    /// <param name="procedures">The sub-procedures of the case.</param>
     /// <param name="mandates">What the law orders and is not done.</param>
-    /// <param name="unfit">Why its papers cannot go out yet although the file is ready; null when they can.</param>
+    /// <param name="unfit">Why the case's papers cannot be issued yet although the file is ready; null if they can.</param>
     /// <param name="unserved">The service of the notice of a hearing, while that is still to be done.</param>
     /// <param name="reader">Id of the person who reads.</param>
     /// <param name="today">Beijing day.</param>
@@ -137,7 +137,7 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
         if (Convicted(caseFile, procedures) is { } ending)
             return ending;
         var ordered = mandates.Select(each => new Lack(each.Step, each.Act, officers) { Why = each.Why }).ToList();
-        // What the paper file of an imported case holds is entered before anything else.
+        // The contents of an imported case's paper file must be entered before anything else.
         List<Lack> unentered = caseFile.TakesPaperFile() ? [.. BeforeReport(caseFile, evidence, caseFile.Report!.Proposed.Fine is null ? [1] : [], officers)] : [];
         return caseFile.State switch
         {
@@ -282,13 +282,13 @@ internal sealed record CaseGoal(string Act, string Word, string By, IReadOnlyLis
     private static Lack Fit(Refusal unfit) =>
         unfit.Code == "no-duty" ? new("退回调查，补充违反的条款", null, CaseDesks.Reviewer) : new("确认本案依据的规则", null, Legal) { Why = unfit.Message };
 
-    // Whoever the track waits for.
+    // The step is assigned to whoever the sub-procedure is waiting for.
     private static Lack? BeforeClosing(SubProcedure procedure, string officers) =>
         procedure.BeforeClosing() is { } what ? new(what, null, procedure.DescribeForInbox().Entries is [{ Permission: Permission.LegalReview }, ..] ? Legal : officers) : null;
 
     private static IEnumerable<Lack> BeforeClosing(Case caseFile, Money owed, string officers)
     {
-        // As the guard of the closing has it: without a decision nothing is left to carry out.
+        // As in the closing guard: without a decision, nothing is left to enforce.
         if (caseFile.Decision is null)
             yield break;
         if (PenaltyKinds.CurbDue(caseFile))
@@ -320,14 +320,14 @@ internal sealed record HearingService(DateOnly? By)
 
 /// <summary>Something that must happen first.</summary>
 /// <param name="What">What, e.g. 复核陈述申辩.</param>
-/// <param name="Act">Name of the act that does it; null where it is no act on the case.</param>
-/// <param name="By">Who does it; null where time does.</param>
+/// <param name="Act">Name of the action that supplies what is lacking; null where that is no action on the case.</param>
+/// <param name="By">Who does it; null if it only needs time to pass.</param>
 internal sealed record Lack(string What, string? Act, string? By)
 {
     /// <summary>Beijing day on which it comes, where that is known.</summary>
     public DateOnly? On { get; init; }
 
-    /// <summary>Number of the violation that the act is to be done for.</summary>
+    /// <summary>Number of the violation that the action is to be run for.</summary>
     public int? Violation { get; init; }
 
     /// <summary>The reason with its article, where the words alone do not tell it.</summary>
@@ -339,6 +339,6 @@ internal sealed record Lack(string What, string? Act, string? By)
     /// <summary>Id of the officer who is to be replaced.</summary>
     public string? PersonId { get; init; }
 
-    /// <summary>The reader may do it, but had better leave it to somebody else.</summary>
+    /// <summary>Whether the reader may do it but should leave it to somebody else.</summary>
     public bool ForOthers { get; init; }
 }

@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
-/// <summary>Tells the file of an enterprise of its cases, of what runs beside them, and of orders that were made on site.</summary>
+/// <summary>Supplies an enterprise's file with its cases, their sub-procedures, and the orders made on site.</summary>
 internal sealed class CaseHappenings(MattersDb db, IEnumerable<TrackKind> tracks, IDivisions divisions) : ISourceHappenings
 {
     public IReadOnlyDictionary<string, Permission> Matters { get; } =

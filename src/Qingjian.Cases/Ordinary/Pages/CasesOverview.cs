@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
-/// <summary>What of the cases waits.</summary>
+/// <summary>The overview cards with the number of cases in each waiting state, and of closed cases.</summary>
 internal sealed class CasesOverview(MattersDb db) : IOverviewSource
 {
     public int Order => 31;

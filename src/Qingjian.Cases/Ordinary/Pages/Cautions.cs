@@ -3,10 +3,10 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
-/// <summary>What the party's lawyer would find in a file, and what may be lawful all the same: whoever signs is warned.</summary>
+/// <summary>Warns the signer of weak points that the party's lawyer would find in the file, even if they may be lawful.</summary>
 internal static class Cautions
 {
-    /// <summary>The goal with them, and what its papers lack, added to its warning.</summary>
+    /// <summary>Adds the cautions, and the gaps in the case's papers, to the goal's warning.</summary>
     public static CaseGoal Cautioned(this CaseGoal goal, Case caseFile, string ofPapers) =>
         string.Concat(Before(goal.Act, caseFile).Distinct().Append(ofPapers)) is { Length: > 0 } said ? goal with { Warning = goal.Warning + said } : goal;
 

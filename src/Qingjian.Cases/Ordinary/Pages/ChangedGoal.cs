@@ -2,7 +2,8 @@ using Qingjian.Cases.Ordinary.Law;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
-/// <summary>Adds to the goal of a case what has changed without an act on it: the law, the table, its officers and the time to ask the court.</summary>
+/// <summary>Adds to the goal of a case what has changed without an action on the case: the law, the table, its officers and the time to apply to the
+/// court.</summary>
 internal sealed class ChangedGoal(MattersDb db, CaseLaw law, IWeighing weighing, CaseServices services)
 {
     /// <summary>The goal as it stands today.</summary>

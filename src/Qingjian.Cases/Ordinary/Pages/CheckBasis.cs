@@ -3,11 +3,11 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
-/// <summary>What would follow from a tier, while the officer is still choosing. Nothing is kept.</summary>
+/// <summary>Previews the consequences of a tier while the officer is still choosing. Nothing is stored.</summary>
 internal static class CheckBasis
 {
-    /// <param name="Counts">What its fine, or that of the other law, is counted from; null where both name sums.</param>
-    /// <param name="Conditions">Aggravations beyond its own on which a further penalty, detention or a tier of the other law hangs.</param>
+    /// <param name="Counts">The base from which the tier's fine, or the other law's fine, is calculated; null if both state fixed amounts.</param>
+    /// <param name="Conditions">Aggravations, other than the tier's own, on which a further penalty, detention or a tier of the other law depends.</param>
     /// <param name="Comparison">Null where the law has not changed since the act.</param>
     internal sealed record Outlook(string? Counts, IReadOnlyList<Aggravation> Conditions, LawComparison? Comparison)
     {

@@ -13,7 +13,7 @@ internal sealed record LaterStep(string Stage, string Title, string Says, string
     /// <summary>What is missing for it today, in a few words; null where nothing is.</summary>
     public string? Lacks { get; init; }
 
-    /// <summary>Console address at which the administrator mends that.</summary>
+    /// <summary>Console address at which the administrator fixes what is missing.</summary>
     public string? Path { get; init; }
 }
 
@@ -23,7 +23,7 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
     private const string Rules = "生态环境行政处罚办法",
         People = "/opening/people";
 
-    /// <summary>What was proposed; before the report the weighed fine, or else the least that the articles allow. Null while neither is known.</summary>
+    /// <summary>The proposed penalty or, before the report, the assessed fine or else the statutory minimum. Null while none of these is known.</summary>
     public static Penalty? Expected(Case caseFile)
     {
         if (caseFile.LatestPenalty() is { } proposed)
@@ -37,7 +37,7 @@ internal sealed class LaterSteps(MattersDb db, CaseLaw law, DiscussionLaw discus
             : null;
     }
 
-    /// <summary>Those that lack something come first.</summary>
+    /// <summary>Lists the later steps, those with something missing first.</summary>
     public async Task<IReadOnlyList<LaterStep>> Of(Case caseFile, CaseDesks.Staff staff, bool legalReview, CancellationToken ct)
     {
         if (!(caseFile.State is CaseState.Filing or CaseState.Suspended || CaseStateMachine.Undecided.Contains(caseFile.State)) || caseFile.LatestPenalty()?.IsNone() == true)

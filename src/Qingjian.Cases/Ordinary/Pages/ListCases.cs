@@ -94,7 +94,7 @@ internal static class ListCases
 
     public static void Map(RouteGroupBuilder cases) => Definition.Map<CaseFilter>(cases);
 
-    // A stage takes the place of the tab and leaves the counts as they are.
+    // The stage filter replaces the tab filter and does not change the counts.
     private static Tabbed<Case> Found(MattersDb db, ListQuery query, CaseFilter filter) => new(filter.Of(query, db), CaseFilter.Tabs, filter.Stage);
 
     private static async Task<List<Row>> Rows(MattersDb db, InquiryLaw law, IReadOnlyList<Case> files, CancellationToken ct)

@@ -21,7 +21,7 @@ internal static class ListPartyCases
         public DateOnly ActFrom { get; init; }
         public DateOnly ActTo { get; init; }
 
-        /// <summary>The decision that it received, or the penalty that it was told; null before either.</summary>
+        /// <summary>The decision that the party received, or the penalty of which it was notified; null before either.</summary>
         public string? Outcome { get; init; }
     }
 
@@ -40,7 +40,7 @@ internal static class ListPartyCases
         ["title"] = new("案由", 49),
         ["stateWord"] = new("阶段", 16),
         ["waiting"] = new("待办", 16),
-        // Without a day it says 无, not 未送达: of an imported case nobody recorded the service.
+        // Without a date the column shows 无, not 未送达, because the service was never recorded for an imported case.
         ["noticeReceivedOn"] = new("告知书送达"),
         ["statementDue"] = new("陈述申辩期限") { IsRunning = row => row.Waiting == MayState, EmptyText = "无" },
         ["actFrom"] = new("违法行为起始日") { Hidden = true },
@@ -86,7 +86,7 @@ internal static class ListPartyCases
             _ => "无",
         };
 
-    // A new notice goes before a decision that fell; one that led to that decision does not.
+    // A new notice takes precedence over an undone decision; the notice that led to that decision does not.
     private static string? OutcomeOf(Case caseFile)
     {
         if (PartyCases.Received(caseFile) is { } decision)

@@ -9,7 +9,8 @@ namespace Qingjian.Cases.Ordinary.Pages;
 /// <param name="Undone">What became of its decision, e.g. 已撤销.</param>
 internal sealed record Milestone(string Name, DateOnly? On, string? Undone = null)
 {
-    /// <summary>Those of a case in the order of the procedure. Of a round that was begun anew only what followed from its decision is left.</summary>
+    /// <summary>Lists the milestones of a case in procedural order. Of a round that was restarted, only the milestones from its decision onwards
+    /// remain.</summary>
     public static IEnumerable<Milestone> Of(Case caseFile, DateOnly? heardUntil, CaseNeeds needs, bool paid, DateOnly today)
     {
         if (caseFile.FiledOn is null)
@@ -20,7 +21,7 @@ internal sealed record Milestone(string Name, DateOnly? On, string? Undone = nul
         return
         [
             .. gone[..earlier].SelectMany(Former),
-            // What an imported case had passed without a day that is known is not ahead of it.
+            // A stage that an imported case passed on an unknown day is not shown as still ahead.
             .. BeforeDecision(caseFile, heardUntil, needs, today)
                 .Where(each => each.On is not null || !(caseFile.DecidedElsewhere() || (caseFile.NotifiedElsewhere() && each.Name == "案件审查"))),
             .. gone[earlier..].SelectMany(Former),
@@ -28,7 +29,7 @@ internal sealed record Milestone(string Name, DateOnly? On, string? Undone = nul
         ];
     }
 
-    // As far as the decision had got when it fell.
+    // The milestones that a decision had reached when it was undone.
     private static IEnumerable<Milestone> Former(UndoneDecision undone)
     {
         yield return new("原决定", undone.Decision.On, undone.Mark());
@@ -70,7 +71,7 @@ internal sealed record Milestone(string Name, DateOnly? On, string? Undone = nul
             yield return new("决定", decision.On, caseFile.UndoingOf(decision.PaperId)?.Mark());
             yield return new("送达", decision.ReceivedOn);
             var last = caseFile.Execution?.Payments.Max(payment => (DateOnly?)payment.On);
-            // What was written off whole was never paid, and is not waited for.
+            // A debt that was written off entirely was never paid, so no payment milestone is shown.
             if (decision.Penalty is not { Fine: null, Confiscated: null } && !(paid && last is null))
                 yield return new("缴款", paid ? last : null);
         }
@@ -86,7 +87,7 @@ internal sealed record Milestone(string Name, DateOnly? On, string? Undone = nul
         yield return new("结案", caseFile.Closing?.On);
     }
 
-    // The party was heard once it gave that up, or its time is over and what it said is answered.
+    // The party counts as heard once it has waived the right, or its time is over and its statement has been answered.
     private static DateOnly? Heard(Case caseFile, DateOnly? until, DateOnly today)
     {
         if (caseFile.Notice?.ReceivedOn is null || caseFile.Defence?.Unanswered == true)

@@ -35,22 +35,22 @@ internal static class PartyCases
         string HearingNotice
     )
     {
-        /// <summary>Names of those whom it may ask to withdraw now.</summary>
+        /// <summary>Names of the people whose recusal the party may request now.</summary>
         public required IReadOnlyList<string> MayRecuse { get; init; }
 
-        /// <summary>It may name somebody to speak for it in the hearing.</summary>
+        /// <summary>Whether the party may name an agent for the hearing.</summary>
         public bool MayNameAgent { get; init; }
 
-        /// <summary>It may say here where and how it takes papers.</summary>
+        /// <summary>Whether the party may confirm here where and how it accepts papers.</summary>
         public bool MayConfirm { get; init; }
 
-        /// <summary>Ids of the papers that arrived here, and of which it may still say that it has them.</summary>
+        /// <summary>Ids of the papers delivered to this portal whose receipt the party can still acknowledge.</summary>
         public required IReadOnlyList<string> ToAcknowledge { get; init; }
 
-        /// <summary>What it confirmed last about service, in a sentence; null before it has.</summary>
+        /// <summary>The party's latest confirmation of how it is served, in a sentence; null if there is none.</summary>
         public string? Confirmed { get; init; }
 
-        /// <summary>The name of the official seal, by the id of each of its papers that bears one.</summary>
+        /// <summary>The name of the official seal on each stamped paper, by paper id.</summary>
         public required IReadOnlyDictionary<string, string> Stamped { get; init; }
 
         /// <summary>Decisions that it received and that no longer stand as they were made, each in a sentence; oldest first.</summary>
@@ -62,7 +62,7 @@ internal static class PartyCases
 
     internal sealed record NoticeView(string Penalty, bool HearingOffered, DateOnly ReceivedOn)
     {
-        /// <summary>What falls on each of several violations, a line each.</summary>
+        /// <summary>The penalty for each of several violations, one line each.</summary>
         public required IReadOnlyList<string> Parts { get; init; }
     }
 
@@ -70,7 +70,7 @@ internal static class PartyCases
 
     internal sealed record DecisionView(string Number, string Penalty, DateOnly On, DateOnly? ReceivedOn)
     {
-        /// <summary>What falls on each of several violations, a line each.</summary>
+        /// <summary>The penalty for each of several violations, one line each.</summary>
         public required IReadOnlyList<string> Parts { get; init; }
     }
 
@@ -128,7 +128,8 @@ internal static class PartyCases
                 caseFile.Agency.Name,
                 caseFile.Agency.Phone,
                 caseFile.Agency.Address,
-                    // What is still being looked into is not told before the notice, and nothing to a party that was only asked for its address.
+                    // Violations still under investigation are not disclosed before the notice, and no facts are shown to a party that was only asked for its
+                    // address.
                     onlyAsked ? "见送达的文书"
                     : caseFile.Notice?.ReceivedOn is null && caseFile.Decision is null ? caseFile.Violations()[0].Facts
                     : caseFile.AllFacts(),

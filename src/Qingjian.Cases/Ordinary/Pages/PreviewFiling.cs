@@ -9,18 +9,18 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
-/// <summary>What a proposal would make of a clue as the form stands: title, what the file has and lacks, and the form of approval. A form that is half
-/// filled is answered too. Nothing is kept.</summary>
+/// <summary>Previews the case that the current form would make of a clue: its title, the evidence present and missing, and the approval form. A half-filled
+/// form is accepted too. Nothing is stored.</summary>
 internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase making, CaseLaw law, ElementLaw elements, UnitHeads heads, OneFine once)
 {
     /// <param name="Title">Null before a cause is chosen.</param>
     /// <param name="Law">What to know of old and new law, or why the basis is left to the investigation.</param>
     /// <param name="Lapsed">Why the act may no longer be punished.</param>
-    /// <param name="Hearing">From which fine this party is told of the hearing.</param>
+    /// <param name="Hearing">The fine from which this party must be offered a hearing.</param>
     /// <param name="BeforeReport">To be proved, or its lack explained, before the report.</param>
     /// <param name="BeforeNotice">Without these no notice goes out.</param>
     /// <param name="Has">The evidence that goes into the file.</param>
-    /// <param name="ToUnitHead">It goes to the head of the unit first.</param>
+    /// <param name="ToUnitHead">Whether the proposal goes to the head of the unit first.</param>
     internal sealed record Outlook(
         string? Title,
         string? Law,
@@ -88,7 +88,7 @@ internal sealed class PreviewFiling(MattersDb db, CaseOrigin origin, NewCase mak
             };
     }
 
-    // A number that is half typed does not hide the name.
+    // An incomplete number is ignored, so that the party's name still appears.
     private static Party SoFar(PartyInput? typed, Party known) =>
         typed is null ? known
         : typed.Read(known).Try(out var party, out _) || (typed with { CreditCode = null, IdNumber = null, Phone = null }).Read(known).Try(out party, out _)

@@ -57,7 +57,7 @@ internal sealed record Procedure(
         );
     }
 
-    /// <summary>The same with the people of each stage.</summary>
+    /// <summary>Adds the people responsible for each stage.</summary>
     public Procedure Staffed(Case caseFile, CaseDesks.Staff staff) =>
         this with
         {
@@ -107,7 +107,7 @@ internal sealed record Procedure(
             .Select(stage => (stage.Name, stage.To!.Value.DayNumber - stage.From!.Value.DayNumber));
     }
 
-    // What was reached, each from where the one before ended: an agency may review or discuss earlier than another.
+    // Builds the completed stages in date order, each starting where the previous one ended, because agencies differ in when they review or discuss.
     private static List<ProcedureStage> Done(Case caseFile, IReadOnlyList<Milestone> milestones)
     {
         var from = caseFile.FiledOn ?? caseFile.FoundOn;
@@ -133,7 +133,7 @@ internal sealed record Procedure(
         if (caseFile.State is CaseState.NotFiled or CaseState.FilingRevoked or CaseState.Closed)
             yield break;
         var open = milestones.Where(each => each.On is null).Select(each => each.Name).ToList();
-        // What a decision or an early end has overtaken is not needed any more.
+        // Stages that a decision or an early end has made unnecessary are dropped.
         if (open.Contains("结案"))
             open.RemoveAll(name => name is not ("送达" or "缴款" or "退款" or "结案"));
         var now = open.Find(name => name == StageOf(caseFile.State)) ?? open.FirstOrDefault();

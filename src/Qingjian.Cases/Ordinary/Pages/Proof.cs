@@ -2,14 +2,14 @@ using Qingjian.Cases.Ordinary.Proof;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
-/// <summary>The elements of a case gathered under a few heads, followed by the statement of the party and its correction where there are such.</summary>
+/// <summary>The elements of a case grouped under a few headings, followed by the party's statement and its rectification, if there are any.</summary>
 /// <param name="Point">What must be proven.</param>
-/// <param name="Word">The same in words.</param>
+/// <param name="Word">The label of the point.</param>
 /// <param name="Items">What proves it.</param>
-/// <param name="Missing">What is missing, e.g. 缺复查记录; null when it stands.</param>
+/// <param name="Missing">What is missing, e.g. 缺复查记录; null if the point is proven.</param>
 internal sealed record Proof(ProofPoint Point, string Word, IReadOnlyList<ProofItem> Items, string? Missing)
 {
-    /// <summary>A head lacks something exactly when one of its elements has no evidence.</summary>
+    /// <summary>A heading is incomplete exactly when one of its elements has no evidence.</summary>
     public static IReadOnlyList<Proof> Of(Case caseFile, IReadOnlyList<ElementProof> elements, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers)
     {
         var proofs = elements.GroupBy(each => HeadOf(each.Element)).OrderBy(head => head.Key).Select(Gathered).ToList();

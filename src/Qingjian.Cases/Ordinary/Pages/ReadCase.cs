@@ -15,7 +15,7 @@ using Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
-/// <summary>The file of a case: head, sections, papers, clocks, time line, and what may be done next.</summary>
+/// <summary>The file of a case: head, sections, papers, deadlines, history, and what may be done next.</summary>
 internal static class ReadCase
 {
     internal sealed record CaseFile(
@@ -38,7 +38,7 @@ internal static class ReadCase
         string HearingThreshold
     )
     {
-        /// <summary>What it is about; the first stands in <see cref="Case"/> too.</summary>
+        /// <summary>The violations of the case; the first is also held in <see cref="Case"/> itself.</summary>
         public IReadOnlyList<Violation> Violations => Case.Violations();
 
         /// <summary>Its title, with 涉嫌 until it is decided.</summary>
@@ -50,25 +50,25 @@ internal static class ReadCase
         /// <summary>The change of its party that waits for a head.</summary>
         public PartyChange? PartyChange => PartyChange.Open.Contains(Case.State) ? Case.PartyChange : null;
 
-        /// <summary>Of a case against a responsible person: the case that it came of.</summary>
+        /// <summary>For a case against a responsible person: the firm's case from which it arose.</summary>
         public string? FirmCaseId => Case.FirmCaseId;
 
         /// <summary>Beijing day of its import from the time before this program; null for one that began here.</summary>
         public DateOnly? ImportedOn => Case.ImportedOn;
 
-        /// <summary>Its stages on time.</summary>
+        /// <summary>The stages of the case on a timeline.</summary>
         public required Procedure Procedure { get; init; }
 
-        /// <summary>What it is on its way to; null once it is over.</summary>
+        /// <summary>The action that the case is heading for; null once the case is over.</summary>
         public CaseGoal? Goal { get; init; }
 
-        /// <summary>Who holds each desk for it, and which heads may vote on it.</summary>
+        /// <summary>Who holds each role for the case, and which heads may vote on it.</summary>
         public required CaseDesks.Staff Staff { get; init; }
 
         /// <summary>What the steps up to the decision will demand.</summary>
         public required IReadOnlyList<LaterStep> Later { get; init; }
 
-        /// <summary>The report as far as the file can write it; null unless it is being investigated.</summary>
+        /// <summary>The report as far as it can be drafted from the file; null unless the case is being investigated.</summary>
         public ReportDraft? Draft { get; init; }
 
         /// <summary>Its decisions that no longer stand as they were made.</summary>
@@ -77,19 +77,19 @@ internal static class ReadCase
         /// <summary>Last Beijing day to ask the court to enforce; null when no such time runs.</summary>
         public DateOnly? CourtBy { get; init; }
 
-        /// <summary>It ends with the revocation of its decision: what was told and proposed before holds no more.</summary>
+        /// <summary>Whether the case ends with the revocation of its decision, so that the earlier notice and proposal no longer apply.</summary>
         public bool Revoked => Case.Revocation() is not null;
 
-        /// <summary>The grounds of closing that the file bears out; none before it can be closed.</summary>
+        /// <summary>The grounds of closing that the file supports; empty until the case can be closed.</summary>
         public required IReadOnlyList<string> ClosingGrounds { get; init; }
 
         /// <summary>The problems of its visits that are still open; none before it can be closed.</summary>
         public required IReadOnlyList<CaseProblems.OpenProblem> OpenProblems { get; init; }
 
-        /// <summary>Only the team of its special case finds it.</summary>
+        /// <summary>Whether the case is sealed, so that only the team of its special case can find it.</summary>
         public bool Sealed { get; init; }
 
-        /// <summary>What it has to prove, and by what.</summary>
+        /// <summary>The elements that the case has to prove, each with its evidence.</summary>
         public required IReadOnlyList<ElementProof> Elements { get; init; }
 
         /// <summary>How the sampling of its monitoring reports was entered.</summary>
@@ -110,7 +110,7 @@ internal static class ReadCase
         /// <summary>The kinds beside the fine that the bureau may impose under the chosen tiers, as the case stands.</summary>
         public IReadOnlyList<string> AllowedKinds { get; init; } = [];
 
-        /// <summary>The elements under a few heads.</summary>
+        /// <summary>The elements grouped under a few headings.</summary>
         public required IReadOnlyList<Proof> Proofs { get; init; }
 
         /// <summary>The measured values behind the facts; null where no monitor saw them.</summary>
@@ -122,16 +122,16 @@ internal static class ReadCase
         /// <summary>Further visits that its officers asked for; a planned one only where the caller may know of it.</summary>
         public required IReadOnlyList<CaseVisit> Visits { get; init; }
 
-        /// <summary>The last request that somebody withdraw from it.</summary>
+        /// <summary>The latest request for somebody's recusal from the case.</summary>
         public RecusalRequest? Recusal => Case.Recusal;
 
-        /// <summary>The responsible persons whose cases came of it, each with his post.</summary>
+        /// <summary>The responsible persons whose cases arose from this case, each with their position.</summary>
         public IReadOnlyList<string> ResponsiblePersons => [.. Case.Linked.Select(each => $"{each.Name}（{each.Position}）")];
 
-        /// <summary>What runs beside it.</summary>
+        /// <summary>The sub-procedures of the case.</summary>
         public required IReadOnlyList<TrackLine> Tracks { get; init; }
 
-        /// <summary>Labels it bears.</summary>
+        /// <summary>The labels of the case.</summary>
         public required IReadOnlyList<LabelView> Labels { get; init; }
 
         /// <summary>Number of the supervision order it came from.</summary>
@@ -140,17 +140,17 @@ internal static class ReadCase
         /// <summary>Every order to rectify, round by round.</summary>
         public required IReadOnlyList<Rectification> Orders { get; init; }
 
-        /// <summary>Of a case of 按日连续处罚: the case of the first fine, and how the amount follows from it.</summary>
+        /// <summary>For a case of 按日连续处罚: the case of the first fine. The next property shows how the amount follows from it.</summary>
         public string? OriginalId { get; init; }
         public DailyFine? Daily { get; init; }
     }
 
     /// <param name="Violation">Its number.</param>
-    /// <param name="Wording">What notice and decision say of the choice as it stands.</param>
+    /// <param name="Wording">How the notice and the decision would word the current choice of law.</param>
     internal sealed record TwoLaws(int Violation, LawComparison Comparison, string Wording);
 
     /// <summary>A decision that no longer stands as it was.</summary>
-    /// <param name="Account">Money was owed on it.</param>
+    /// <param name="Account">Whether money was owed under the decision.</param>
     internal sealed record UndoneView(
         DateOnly On,
         UndoneHow How,
@@ -168,7 +168,7 @@ internal static class ReadCase
             new(one.On, one.How, one.By, one.ByName, one.Ground, one.Number, one.Reason, one.Decision, one.Account is not null, one.Archived);
     }
 
-    /// <param name="ByHand">Somebody set it; else a condition did.</param>
+    /// <param name="ByHand">Whether the label was set by hand rather than by a condition.</param>
     internal sealed record LabelView(string Name, bool ByHand);
 
     /// <param name="OutletId">Outlet.</param>
@@ -183,7 +183,7 @@ internal static class ReadCase
     /// <param name="Next">What the caller may do with it.</param>
     internal sealed record EvidenceView(CaseEvidence Evidence, string KindWord, IReadOnlyList<NextAction> Next)
     {
-        /// <summary>Why nothing may rest on it; null while it counts.</summary>
+        /// <summary>Why the piece is excluded from the evidence; null while it counts.</summary>
         public string? Excluded => Evidence.Excluded;
     }
 
@@ -214,10 +214,10 @@ internal static class ReadCase
         /// <summary>Of a paper whose service is registered and not proved: what the file lacks, e.g. 签名的送达回证.</summary>
         public string? Unproved { get; init; }
 
-        /// <summary>The party has agreed to get it in its own pages.</summary>
+        /// <summary>Whether the party has agreed to receive the paper through its own portal pages.</summary>
         public bool ByPortal { get; init; }
 
-        /// <summary>What to know before it is served online: it lacks its stamp, or bears one for practice.</summary>
+        /// <summary>A warning before the paper is served online: it has no stamp, or only a practice stamp.</summary>
         public string? PortalWarning { get; init; }
     }
 

@@ -3,17 +3,17 @@ using Qingjian.Cases.Ordinary.Proof;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
-/// <summary>The two parts of the report that the officers write, drafted from what the file knows. It says nothing that no record says.</summary>
+/// <summary>The two parts of the report that the officers write, drafted from the case file. The draft states only what a record supports.</summary>
 /// <param name="Course">调查经过.</param>
 /// <param name="Conclusion">调查结论; empty until every violation has its basis.</param>
 internal sealed record ReportDraft(IReadOnlyList<ReportDraft.Piece> Course, IReadOnlyList<ReportDraft.Piece> Conclusion)
 {
-    /// <param name="Path">Page of the record that the words are taken from; null for those that only join others.</param>
+    /// <param name="Path">Page of the record from which the text is taken; null for connecting words.</param>
     internal sealed record Piece(string Text, string? Path = null);
 
     /// <param name="caseFile">A case that was filed.</param>
     /// <param name="evidence">Without what was excluded.</param>
-    /// <param name="papers">All of its file.</param>
+    /// <param name="papers">All papers of the case file.</param>
     /// <param name="proven">Every element has evidence.</param>
     public static ReportDraft Of(Case caseFile, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers, bool proven) =>
         new([.. Days(caseFile, evidence, papers)], [.. Found(caseFile, proven)]);
@@ -28,7 +28,7 @@ internal sealed record ReportDraft(IReadOnlyList<ReportDraft.Piece> Course, IRea
     private static IEnumerable<Piece> Sentence(DateOnly day, IEnumerable<Piece[]> steps) =>
         [new($"{PaperWords.Of(day)}，我局"), .. steps.SelectMany((words, at) => at == 0 ? words : [new("，"), .. words]), new("。")];
 
-    // In the order in which they follow each other on one day.
+    // Lists the steps in the order in which they would occur within one day.
     private static IEnumerable<(DateOnly On, Piece[] Words)> Steps(Case caseFile, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Paper> papers)
     {
         var party = caseFile.Party.Post?.Firm ?? caseFile.Party.Name;

@@ -4,7 +4,7 @@ using Qingjian.Judgement.Discretion;
 
 namespace Qingjian.Cases.Ordinary.Pages;
 
-/// <summary>What a discretion table would say for some choices; keeps nothing.</summary>
+/// <summary>Previews the fine that a discretion table gives for some choices. Nothing is stored.</summary>
 internal static class SuggestFine
 {
     internal sealed record Request(
@@ -40,10 +40,11 @@ internal static class SuggestFine
         /// <summary>The fine at every grade of every factor.</summary>
         public IReadOnlyList<Sway> Sways { get; init; } = [];
 
-        /// <summary>For each number of the file, how much less of it would give which fine.</summary>
+        /// <summary>For each numeric fact of the file, the lower value that would give a milder grade, and the resulting fine.</summary>
         public IReadOnlyList<string> Edges { get; init; } = [];
 
-        /// <summary>Between the ends of the range a person moves freely: only an amount without adjustment is a deviation.</summary>
+        /// <summary>Whether the table gives an interval. The user may then choose freely within the range, and only an amount without an adjustment counts as a
+        /// deviation.</summary>
         public bool Interval { get; init; }
     }
 

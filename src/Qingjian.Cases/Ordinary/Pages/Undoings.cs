@@ -12,7 +12,7 @@ internal static class Undoings
             ? last
             : null;
 
-    /// <summary>What last became of the decision with this paper; null for one that stands untouched, and for any other paper.</summary>
+    /// <summary>The latest change to the decision with this paper; null for an unchanged decision, and for any other paper.</summary>
     public static UndoneDecision? UndoingOf(this Case caseFile, string paperId) => caseFile.Undone.FindLast(each => each.Decision.PaperId == paperId);
 
     /// <summary>已撤销, 已变更, 已确认违法 or 已确认无效.</summary>

@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary.Pages;
 /// <summary>How long the stages of a case usually take: the median of the cases of the caller's area that were decided within a year.</summary>
 internal static class UsualDays
 {
-    // Fewer say nothing about what is usual.
+    // Fewer cases are too few to show what is usual.
     private const int Min = 3;
     private const int Max = 60;
 

@@ -3,7 +3,8 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Ordinary.Papers;
 
-/// <summary>What a paper tells of the article that it rests on: tier, range, further penalties and what it has the bureau order.</summary>
+/// <summary>The wording of a paper about its legal basis: the tier, the range, further penalties and the orders that the article requires of the
+/// bureau.</summary>
 internal static partial class BasisText
 {
     private const string Ordinary = "一般情形";
@@ -44,7 +45,7 @@ internal static partial class BasisText
         };
     }
 
-    /// <summary>The article of each penalty beside the fine that falls on a violation, as a sentence; nothing where all rest on that of the fine.</summary>
+    /// <summary>A sentence citing the article for each of a violation's penalties other than the fine; empty if all rest on the fine's article.</summary>
     public static string Further(Violation one, IEnumerable<string> kinds)
     {
         var articles = kinds
@@ -67,7 +68,7 @@ internal static partial class BasisText
                 .Distinct()
         );
 
-    /// <summary>What the articles have stopped at once, e.g. 停止建设; null where they stop nothing.</summary>
+    /// <summary>The activities that the articles require to stop at once, e.g. 停止建设; null if there are none.</summary>
     public static string? Stopped(IEnumerable<LawCandidate?> bases)
     {
         var stops = bases
@@ -77,7 +78,7 @@ internal static partial class BasisText
         return string.Join('、', stops.Distinct()) is { Length: > 0 } said ? said : null;
     }
 
-    /// <summary>What follows when an order to rectify is not obeyed. All may where an article is not known.</summary>
+    /// <summary>Describes the consequences of not obeying an order to rectify. If an article is not known, all consequences are listed as possible.</summary>
     public static string Defied(IReadOnlyList<LawCandidate?> bases)
     {
         string?[] means =
@@ -93,13 +94,13 @@ internal static partial class BasisText
         bool May(string kind) => bases.Any(basis => basis?.Terms().Further.Any(each => each.Kinds.Contains(kind)) != false);
     }
 
-    // From what and for how long. An aggravated ban that holds takes the place of the ordinary one.
+    // The scope and duration of a ban. An aggravated ban whose condition is met replaces the ordinary one.
     private static string? Ban(Violation one, string kind) =>
         one.Law is { } law
             ? law.Chosen.Terms().Further.Where(each => each.Kinds.Contains(kind) && law.Holds(each, defied: false)).MaxBy(each => each.If)?.When
             : null;
 
-    // Of several that name the kind, one whose condition holds.
+    // Finds the provision for a kind of penalty, preferring one whose condition is met.
     private static FurtherPenalty? Providing(Violation one, string kind) =>
         one.Law is { } law ? law.Chosen.Terms().Further.Where(each => each.Kinds.Contains(kind)).MinBy(each => !law.Holds(each, defied: false)) : null;
 

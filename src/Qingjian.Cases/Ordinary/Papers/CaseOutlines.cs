@@ -7,7 +7,7 @@ internal static class CaseOutlines
 {
     private const string Facts = "一、违法事实和证据";
 
-    /// <summary>By the name of its placeholder.</summary>
+    /// <summary>The case values that a template may use, by placeholder name.</summary>
     public static readonly IReadOnlyDictionary<string, Func<Case, string>> Words = new Dictionary<string, Func<Case, string>>
     {
         ["当事人名称"] = caseFile => caseFile.Party.Name,

@@ -3,7 +3,7 @@ using Qingjian.Judgement.Forms;
 
 namespace Qingjian.Cases.Ordinary.Papers;
 
-// A paper names who acted before it tells the facts, so the facts must not name him again.
+// A paper names the party before it states the facts, so the facts must not name the party again.
 internal static partial class CaseText
 {
     [GeneratedRegex("^(?:当事人|[该你](?:公司|单位|企业)|你（单位）)")]
@@ -17,7 +17,7 @@ internal static partial class CaseText
     )]
     private static partial Regex Dated { get; }
 
-    /// <summary>Facts as they go on after a sentence has named who acted: without a subject of their own, or after a colon where they need theirs.</summary>
+    /// <summary>Words the facts to follow a phrase that has named the party: without their own subject, or after a colon if they need to keep it.</summary>
     public static string AfterSubject(string facts, Party party)
     {
         var name = party.Post?.Firm ?? party.Name;
@@ -36,7 +36,7 @@ internal static partial class CaseText
         return AnySubject.IsMatch(sentence) || sentence.Contains(name, StringComparison.Ordinal) ? $"存在下列情况：{facts}" : facts;
     }
 
-    // Facts that begin with the day and with who inspected, as a decision does, need no words before them. They have to say whom he inspected.
+    // Facts that begin with the date and the inspecting agency, as a decision does, need no opening words. They must say who was inspected.
     private static string? AsInspection(string facts, Party party)
     {
         if (

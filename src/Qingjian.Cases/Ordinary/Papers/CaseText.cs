@@ -31,7 +31,7 @@ internal static partial class CaseText
     public static IEnumerable<Block> FactsAndEvidence(Case caseFile, IReadOnlyList<CaseEvidence> evidence, string opening, IReadOnlyList<Violation>? some = null)
     {
         List<Violation> told = [.. (some ?? caseFile.Violations()).Select((one, at) => one with { Number = at + 1 })];
-        // The act is that of the firm, for which he answers.
+        // The act is that of the firm, for which the responsible person answers.
         if (caseFile.Party.Post is { } post)
             opening = opening.Replace(PartyAddress.Either, "", StringComparison.Ordinal) + post.Firm;
         if (told is [var only])
@@ -79,7 +79,7 @@ internal static partial class CaseText
     }
 
     /// <summary>What another body approves or decides, a sentence for each.</summary>
-    /// <param name="penalty">Proposed, told or decided.</param>
+    /// <param name="penalty">The proposed, notified or decided penalty.</param>
     /// <param name="before">What stands before the step, e.g. 我局拟另行.</param>
     /// <param name="after">What follows it.</param>
     public static IEnumerable<Block> Referrals(Penalty penalty, string before, string after = "")
@@ -138,8 +138,8 @@ internal static partial class CaseText
             + FineAnnex.Departed(assessment);
     }
 
-    // The label of a grade lists alternatives that nobody established, so it is only ever quoted as a grade. What the file shows is told as the fact.
-    // Of an example neither factors nor grades are printed, and that nobody complained is no circumstance of the case.
+    // The label of a grade lists alternatives that nobody has established, so it is only quoted as a grade, while what the file shows is stated as fact. An
+    // example table's factors and grades are not printed, and the absence of complaints is not a circumstance of the case.
     private static string? Circumstance(FineAssessment assessment, FactorChoice choice)
     {
         if (choice.OptionId == DiscretionFactor.NotApplicable)
@@ -164,7 +164,7 @@ internal static partial class CaseText
             fact is { Fact: KnownFact.Repeats, Sources: [_, ..] earlier } ? $"{fact.Said}（{string.Join('、', earlier.Select(each => each.Name))}）" : fact.Said
         );
 
-    /// <summary>What was broken, what was weighed and on which basis; of several violations a paragraph for each, with its fine.</summary>
+    /// <summary>Describes the violated duty, the assessment and the legal basis. Several violations get a paragraph each, with its fine.</summary>
     /// <param name="conclusion">What follows from it, e.g. 我局决定对你（单位）作出如下行政处罚：</param>
     /// <param name="besides">A sentence on what else was weighed.</param>
     /// <param name="whose">E.g. 当事人的; empty for 上述.</param>
@@ -184,7 +184,7 @@ internal static partial class CaseText
         yield return Body($"{besides}以上各项分别裁量，依据{joined}的规定一并处理，{conclusion}");
     }
 
-    // What of a penalty falls on one of several violations.
+    // Describes the part of a penalty that applies to one of several violations.
     private static string Follows(Case caseFile, Violation one, Penalty penalty)
     {
         if (penalty.PardonOf(one.Number) is { } pardon)
@@ -211,7 +211,7 @@ internal static partial class CaseText
     /// <summary>The duties that were broken, e.g. 《水污染防治法》第十条.</summary>
     public static string Violated(IEnumerable<Violation> violations) => Article(string.Join('；', violations.Select(one => one.Law?.Broken().ViolatedLaw)));
 
-    /// <summary>The articles that punish it, followed by further ones where there are any.</summary>
+    /// <summary>Cites the articles that punish the violations, followed by any further articles.</summary>
     public static string Basis(IEnumerable<Violation> violations, string? further = null) =>
         Article(string.Join('；', violations.Select(one => one.Law?.Chosen.PenaltyLaw).Append(further)));
 
@@ -229,7 +229,7 @@ internal static partial class CaseText
                 .DistinctBy(one => one.Replace("中华人民共和国", "", StringComparison.Ordinal).Replace(" ", "", StringComparison.Ordinal))
         );
 
-    /// <summary>Where a time of the law stands: 行政处罚法（2021修订）第61条；某办法第47条 becomes 《行政处罚法》第六十一条、《某办法》第四十七条.</summary>
+    /// <summary>Cites the source of a statutory time limit: 行政处罚法（2021修订）第61条；某办法第47条 becomes 《行政处罚法》第六十一条、《某办法》第四十七条.</summary>
     public static string Cited(DeadlineRule limit) => Article(Remark.Replace(limit.Source, ""));
 
     /// <summary>Why each step that the law orders is not taken, as sentences.</summary>
@@ -249,7 +249,7 @@ internal static partial class CaseText
         $"如不服本决定，可以自收到本决定书之日起{limits["review_apply"].LimitOnPaper}内向{agency.ReviewBody ?? $"{agency.Name}的本级人民政府"}申请行政复议，"
         + $"也可以自收到本决定书之日起{limits["litigation"].LimitOnPaper}内依法向{agency.Court ?? "人民法院"}提起行政诉讼。申请行政复议或者提起行政诉讼，不停止本决定的执行。";
 
-    /// <summary>The same against a decision on the spot, where review comes first (行政复议法 arts 23, 32).</summary>
+    /// <summary>The remedies against an on-the-spot decision, for which review must come first (行政复议法 arts 23, 32).</summary>
     public static string ReviewFirst(Agency agency, DeadlineTable limits) =>
         $"如不服本决定，依据《行政复议法》第二十三条第一款第一项的规定，应当先申请行政复议：可以自收到本决定书之日起{limits["review_apply"].LimitOnPaper}内向"
         + $"{agency.ReviewBody ?? $"{agency.Name}的本级人民政府"}提出，也可以通过我局提交申请。对行政复议决定不服的，可以自收到复议决定书之日起"
@@ -266,8 +266,8 @@ internal static partial class CaseText
 
     private const int LongPassage = 60;
 
-    // Records often prove what the facts above already tell at length; the paper says it once.
-    // To a responsible person they are never repeated, as their 当事人 is his firm.
+    // Records often prove what the facts above already state at length, so the paper refers to those facts instead. A paper for a responsible person never
+    // repeats them, because their 当事人 is the firm.
     private static string Proved(List<Violation> violations, CaseEvidence item, Party party)
     {
         if (item.CameWithClue())

@@ -51,11 +51,11 @@ internal static class ClosingApproval
             ]),
         ];
 
-    // One that was revoked was made all the same.
+    // Includes revoked decisions, because they were nevertheless made.
     private static IEnumerable<Decision> Decisions(Case caseFile) =>
         caseFile.Undone.Select(each => each.Decision).Append(caseFile.Decision).OfType<Decision>().DistinctBy(each => each.PaperId);
 
-    // A proof of service goes with the paper it proves.
+    // A proof of service is not listed separately, because it belongs to the paper that it proves.
     private static bool Named(Paper paper) => paper is { Number: not null, CancelledReason: null, Code: not "DOC36" };
 
     private static string Executed(Case caseFile)

@@ -30,7 +30,7 @@ internal static class DiscussionRecord
             ]),
         ];
 
-    // An opinion that begins with the vote says it itself.
+    // An opinion that already begins with the vote is printed unchanged.
     private static string Said(Vote vote) =>
         (vote.Agrees ? "同意" : "不同意") is var word && vote.Opinion.StartsWith(word, StringComparison.Ordinal) ? vote.Opinion
         : vote.Opinion.Length > 0 ? $"{word}。{vote.Opinion}"

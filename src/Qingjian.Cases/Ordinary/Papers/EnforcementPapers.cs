@@ -5,7 +5,7 @@ using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Ordinary.Papers;
 
-/// <summary>督促履行义务催告书 (DOC39, 强制法 art 54) and 强制执行申请书 (DOC40, art 55). Fine and late fee stand apart.</summary>
+/// <summary>督促履行义务催告书 (DOC39, 强制法 art 54) and 强制执行申请书 (DOC40, art 55). The fine and the late fee are listed separately.</summary>
 internal static class EnforcementPapers
 {
     public static IReadOnlyList<Block> Demand(Case caseFile, PaperNames names, Debt debt, DeadlineTable limits, DateOnly on) =>

@@ -11,7 +11,7 @@ internal static class FilingApproval
     public static IReadOnlyList<Block> Blocks(Case caseFile, DateOnly on) =>
         [Table(caseFile, Grounds(caseFile), "审批意见", $"{caseFile.Filing.Opinion}\n立案日期：{PaperWords.Of(on)}", caseFile.Filing.DecidedByName ?? "", on)];
 
-    /// <summary>As it stands before anybody has decided.</summary>
+    /// <summary>The form as it looks before anybody has decided.</summary>
     public static IReadOnlyList<Block> Proposed(Case caseFile) => [Table(caseFile, Grounds(caseFile), "审批意见", "", "", null)];
 
     public static IReadOnlyList<Block> Refused(Case caseFile, string reason, DateOnly on) =>
@@ -61,7 +61,7 @@ internal static class FilingApproval
             ? new("单位及职务", party.Post is { } post ? post.Firm + post.Position : "不涉及")
             : new(party.Form is null ? "法定代表人" : party.Words().Representative, party.LegalRepresentative ?? "未登记");
 
-    // Where he has not signed here, the cell is left for his pen.
+    // If the unit head has not signed in the system, the cell is left blank for a handwritten signature.
     private static Field UnitHead(UnitOpinion? unit) =>
         unit is { ByName: { } name, At: { } at } && !unit.Lacking()
             ? new(
@@ -71,7 +71,7 @@ internal static class FilingApproval
             )
             : new("机构意见", "", "承办机构负责人（签名）：　　　　　　年　　月　　日");
 
-    // Those who proposed the filing have not seen its revocation, which therefore does not bear their handwriting.
+    // The officers who proposed the filing have not seen its revocation, so that form does not carry their signatures.
     private static Form Table(Case caseFile, string filing, string opinionLabel, string opinion, string by, DateOnly? on, bool asProposed = true) =>
         new([
             new([new("案由", caseFile.Heading())]),

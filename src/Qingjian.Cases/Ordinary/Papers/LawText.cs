@@ -8,14 +8,14 @@ namespace Qingjian.Cases.Ordinary.Papers;
 internal static class LawText
 {
     /// <summary>The sentences for one violation of a case, followed by the grounds of its basis.</summary>
-    /// <param name="penalty">Null takes what was weighed.</param>
+    /// <param name="penalty">Null uses the assessed fine.</param>
     public static string Applied(Case caseFile, Violation one, Penalty? penalty) =>
         one.Law is not { } law ? "" : (caseFile.Daily is null ? Lasted(law, one.ActFrom) : "") + Applied(law, caseFile.Party, caseFile.Defied(), Imposed.Of(one, penalty));
 
-    /// <summary>The same for a basis that has no case.</summary>
+    /// <summary>The sentences for a basis that does not belong to a case.</summary>
     public static string Applied(LawChoice law, Party party, bool defied, Imposed imposed)
     {
-        // Candidates hold only what had come into force by the day of the paper.
+        // The candidates include only laws that had come into force by the day of the paper.
         var day = law.Candidates.Select(each => each.ValidFrom).Append(BeijingTime.DayOf(law.At)).Max()!.Value;
         var compared = OldOrLighter.Compare(law, law.Candidates, party, defied, day, imposed);
         var reason = compared is { NeedsReason: true } && law.OldLawReason is { } why ? $"经比较新旧规定，{Choice(law)}的理由：{Passages.Ended(why)}" : "";
@@ -27,7 +27,7 @@ internal static class LawText
 
     private static string Choice(LawChoice law) => law.Chosen.InForceOnActDay ? "仍适用行为发生时规定" : "适用新的规定";
 
-    // The catalogue has some articles in two rows, although they stayed as they were.
+    // The catalogue has two rows for some articles, although their wording did not change.
     private static bool Unchanged(LawChoice law, LawComparison compared) =>
         compared.Other is { } other && (other.PenaltyLaw, other.Terms().Fine) == (law.Chosen.PenaltyLaw, law.Chosen.Terms().Fine);
 
@@ -58,7 +58,7 @@ internal static class LawText
             : Earlier(law, compared, other) + applied + Weighed(compared, byTable);
     }
 
-    // What forbade and fined the act on its day. Nothing where that is not one known tier.
+    // Describes the provisions that prohibited and fined the act at the time. Empty if no single tier is known.
     private static string Earlier(LawChoice law, LawComparison compared, LawCandidate old)
     {
         // A duty that the officers wrote may belong to any of the old articles.

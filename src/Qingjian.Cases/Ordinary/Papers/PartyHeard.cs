@@ -8,8 +8,8 @@ namespace Qingjian.Cases.Ordinary.Papers;
 /// <summary>陈述申辩的采纳情况及理由、听证的情况 (办法30 art 56): what a decision says of how the party was heard.</summary>
 internal static class PartyHeard
 {
-    /// <param name="work">The act that decides.</param>
-    /// <param name="answers">The answers to what was argued at the hearing; without any, the record speaks.</param>
+    /// <param name="work">The action that decides the case.</param>
+    /// <param name="answers">The answers to the arguments raised at the hearing; if there are none, the hearing record is quoted.</param>
     public static async Task<IReadOnlyList<Block>> Of(CaseWork work, IReadOnlyList<ArgumentFinding> answers)
     {
         var caseFile = work.Case;
@@ -65,10 +65,10 @@ internal static class PartyHeard
                 Body($"你（单位）于{PaperWords.Of(defence.StatedOn ?? BeijingTime.DayOf(defence.StatedAt!.Value))}提出陈述申辩：{Ended(statement)}"),
                 .. defence.Findings.Select(Answer),
             ],
-            // Who came to the hearing has stated his case there.
+            // A party who attended the hearing has made its statement there.
             { Hearing: { RecordedAt: not null, PartyAbsent: false } } => [],
             { Defence.WaivedAt: not null } => [Body("你（单位）书面表示放弃陈述申辩权利。")],
-            // Who was not told of the right has not let it pass.
+            // A party who was not informed of the right has not forfeited it.
             { Notice: not { ReceivedOn: not null } } => [Body("本案未作处罚事先告知，调查期间未收到你（单位）的陈述申辩。")],
             _ => [Body($"你（单位）在规定期限内未{(again ? "再" : "")}提出陈述申辩。")],
         };

@@ -28,7 +28,7 @@ internal static class PenaltyDecision
             .. heard,
             .. Deliberated(caseFile),
             Head("三、行政处罚的依据、种类和裁量理由"),
-            // The reason is that of an amount below the one told, and says nothing true above any other.
+            // The reason explains a fine below the notified amount, so it is printed only when the fine was reduced.
             .. Breach(
                 caseFile,
                 penalty,
@@ -91,7 +91,7 @@ internal static class PenaltyDecision
             yield return Body($"本案已经{said}。");
     }
 
-    // Which fine fell, and from what.
+    // Says which fines were reduced, and from which notified amounts.
     private static string Lowered(Case caseFile, Penalty penalty) =>
         string.Concat(
             from one in caseFile.Violations()
@@ -102,7 +102,7 @@ internal static class PenaltyDecision
             select $"{which}罚款由告知的{PaperWords.Figures(new(told!.Value.Yuan))}元减为{PaperWords.Figures(new(fine!.Value.Yuan))}元。"
         );
 
-    // 处罚法 art 28: whoever punishes orders the correction; where no order of its own went out, the decision does.
+    // 处罚法 art 28: an agency that punishes must order correction. If no separate order was served, the decision contains the order.
     private static IEnumerable<Block> Correction(Case caseFile)
     {
         if (caseFile.Party.Post is not null || caseFile.Orders().Exists(order => order.ServedOn is not null))
@@ -121,7 +121,7 @@ internal static class PenaltyDecision
         );
     }
 
-    // 限制生产停产整治办法 art 13 gives these two a paper of their own.
+    // 限制生产停产整治办法 art 13 requires a separate paper for stopping or limiting production.
     private static IEnumerable<Block> Curbs(Penalty penalty)
     {
         if (penalty.Has(PenaltyKinds.Stop))

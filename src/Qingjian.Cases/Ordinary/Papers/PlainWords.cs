@@ -5,8 +5,8 @@ using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Ordinary.Papers;
 
-/// <summary>说理式执法: one page beside a paper that says what was found, which duty, why this amount, what to do by when and how to object. Demands and
-/// remedies are the paper's own sentences, so any paper of any track gets a page, and none says more than its paper.</summary>
+/// <summary>说理式执法: one page beside a paper that says what was found, which duty was broken, why this amount, what to do by when and how to object. Demands and
+/// remedies are the paper's own sentences, so any paper of any procedure gets a page, and no page says more than its paper.</summary>
 internal static partial class PlainWords
 {
     private static readonly Dictionary<string, string> Meaning = new()
@@ -22,7 +22,7 @@ internal static partial class PlainWords
         ["COR"] = "原来的文书有笔误，这是更正；其他内容不变。",
     };
 
-    // What the last day of a clock means to the party. The agency does not say when it comes to look again.
+    // What the party must do by the last day of each deadline. Null hides the date: the agency does not announce a re-inspection.
     private static readonly Dictionary<string, string?> LastDays = new()
     {
         ["statement"] = "提出您的意见和证据",
@@ -87,7 +87,7 @@ internal static partial class PlainWords
         static Paragraph Small(string text) => new(text, ParagraphKind.Note);
     }
 
-    // What the agency says in it: neither the facts, nor evidence, nor what it quotes of the law or of the party.
+    // The agency's own sentences in a paper, without the facts, the evidence and quotations of the law or the party.
     private static List<string> Sentences(Case caseFile, PaperContent content)
     {
         var (lines, told) = (new List<string>(), false);
@@ -121,7 +121,7 @@ internal static partial class PlainWords
             );
     }
 
-    // The quotation of a penalty is no duty. The first that names a law has its full title.
+    // A quoted penalty article does not count as the duty. Titles are shortened because the first mention of a law uses its full title.
     private static bool Quotes(string text, string duty) =>
         Article(duty).Split('、').Any(place => place.Length > 0 && Short(text).StartsWith(Short(place), StringComparison.Ordinal));
 
@@ -172,7 +172,7 @@ internal static partial class PlainWords
             yield return "每一步怎么算的，写在文书末尾的附表里，您可以照着核对。";
     }
 
-    // A day of a provisional calendar is never printed.
+    // A due date calculated from a provisional calendar is never printed.
     private static IEnumerable<string> Days(Case caseFile, Paper paper, List<string> said, IReadOnlyList<DeadlineInstance> clocks)
     {
         if (said.Exists(FromReceipt.IsMatch))

@@ -4,16 +4,16 @@ using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Cases.Ordinary.Papers;
 
-/// <summary>A paper that says which article was broken and which punishes it quotes both, where their words are at hand.</summary>
+/// <summary>Quotes in a paper the violated article and the penalty article, where the text of the law is available.</summary>
 internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
 {
-    /// <summary>Between the article and its words.</summary>
+    /// <summary>The marker between the name of an article and its quoted text.</summary>
     public const string Says = "规定：“";
 
-    /// <summary>The paper with the words of each article before the paragraph that rests on it.</summary>
+    /// <summary>Returns the paper with the text of each article inserted before the paragraph that relies on it.</summary>
     /// <param name="blocks">The paper.</param>
     /// <param name="caseFile">Its case.</param>
-    /// <param name="punishing">It imposes something or proposes to, so the articles of the penalty are quoted too.</param>
+    /// <param name="punishing">The paper imposes or proposes a penalty, so the penalty articles are quoted too.</param>
     public IReadOnlyList<Block> Into(IReadOnlyList<Block> blocks, Case caseFile, bool punishing)
     {
         var (paper, quoted) = (blocks.ToList(), new HashSet<Citation>());
@@ -36,11 +36,11 @@ internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
         return paper;
     }
 
-    /// <summary>The same for a paper that has no case, with the full titles of its laws.</summary>
+    /// <summary>Inserts the quotations and the full titles of laws into a paper that has no case.</summary>
     /// <param name="blocks">The paper.</param>
     /// <param name="duty">The article that was broken.</param>
     /// <param name="penalty">The article that punishes it.</param>
-    /// <param name="day">Whose wording is meant.</param>
+    /// <param name="day">The day on which the quoted wording was in force.</param>
     /// <param name="dutyDay">The day for the duty, where an earlier law sets it.</param>
     public IReadOnlyList<Block> Into(IReadOnlyList<Block> blocks, string duty, string penalty, DateOnly day, DateOnly? dutyDay = null)
     {
@@ -50,7 +50,8 @@ internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
         return FullTitles.Into(paper, Titles([duty, penalty]));
     }
 
-    /// <summary>The chosen basis; before one is chosen, the ordinary tier of the one row that stands for it and names the duty. Null otherwise.</summary>
+    /// <summary>The chosen basis; before one is chosen, the ordinary tier of the presumed catalogue row, if there is exactly one and it names the duty. Null
+    /// otherwise.</summary>
     public LawCandidate? Basis(Violation one) =>
         law.Basis(one)?.Chosen ?? (law.Presumed(one) is [{ LawArticle.Length: > 0 } row] ? LawCandidate.Of(row, row.Basis.Tiers[0], one.ActTo) : null);
 
@@ -69,7 +70,7 @@ internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
             .Concat(statutes.All.Select(each => (each.Id, each.Title)))
             .Distinct();
 
-    // Answers where the paragraph with one of the marks stands afterwards; below nought where there is none.
+    // Inserts quotations before the first paragraph that contains a mark. Returns that paragraph's new index; negative if there is none.
     private int Before(List<Block> paper, int from, string[] marks, string cited, DateOnly day, HashSet<Citation> quoted)
     {
         var at = paper.FindIndex(from, block => block is Paragraph line && Marked(line.Text));
@@ -92,7 +93,7 @@ internal sealed class Quotation(Statutes statutes, CaseLaw law, Rulebook book)
     // Some texts of laws were published with an ASCII colon before their items.
     private static string WideColons(string words) => Regex.Replace(words, @"(?<=\p{IsCJKUnifiedIdeographs}):", "：");
 
-    // Further places of the same article go on with their 款 and 项 alone.
+    // Later passages of the same article are introduced by their 款 and 项 alone.
     private static Paragraph Quote(List<Passage> passages) =>
         new(
             string.Concat(

@@ -44,7 +44,7 @@ internal static class RectificationOrder
             new SignOff(caseFile.Agency.Name, on),
         ];
 
-    // Which tier holds is known only once the basis is chosen.
+    // The applicable tier is known only once the legal basis is chosen.
     private static string Ranges(Case caseFile) =>
         string.Concat(
             from one in caseFile.Violations()

@@ -3,7 +3,7 @@ using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Cases.Ordinary.Papers;
 
-/// <summary>监测结果告知书 (DOC08, 办法30 art 29): the party is told what a monitoring report found. Its service is the telling.</summary>
+/// <summary>监测结果告知书 (DOC08, 办法30 art 29): informs the party of the findings of a monitoring report. Serving it counts as the notification.</summary>
 internal static class ResultNotice
 {
     public static IReadOnlyList<Block> Blocks(Case caseFile, CaseEvidence report, string body, string reportNumber, string result, string exceeded, DateOnly on) =>

@@ -36,7 +36,7 @@ internal static class ServicePapers
             ]),
         ];
 
-    // It is read by anybody: the gist and the rights, no facts and no numbers of persons.
+    // The announcement is public, so it gives only the gist and the rights, without the facts or personal numbers.
     public static IReadOnlyList<Block> Announcement(Case caseFile, Paper paper, string medium, DateOnly on, DeadlineTable limits, PaperHead head)
     {
         var time = limits[Serving.Announcement.Clock];

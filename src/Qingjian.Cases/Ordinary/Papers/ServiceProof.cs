@@ -26,13 +26,13 @@ internal static class ServiceProof
             ]),
         ];
 
-    /// <summary>What stands below a 送达回证 that corrects the first.</summary>
+    /// <summary>The note printed below a 送达回证 that corrects the first one.</summary>
     public static Paragraph Correction(Service service, string reason) =>
         Passages.Body(
             $"本回证更正{PaperWords.Of(BeijingTime.DayOf(service.RecordedAt))}登记的送达回证，以最后一份为准，原回证留卷。更正理由：{Passages.Ended(reason)}"
         );
 
-    /// <summary>The form that goes along with a paper: it names paper and party, and leaves all that happens at the door to the pen.</summary>
+    /// <summary>The form that goes along with a paper: it names paper and party, and leaves all that happens on delivery to be filled in by hand.</summary>
     public static PaperContent Blank(Case caseFile, Paper paper) =>
         new(
             "DOC36",
@@ -56,11 +56,11 @@ internal static class ServiceProof
             ]
         );
 
-    /// <summary>It was served, and nothing in the file shows it. A decision on the spot is signed for on the decision itself.</summary>
+    /// <summary>Whether the paper was served but the case file holds no proof. An on-the-spot decision is signed for on the decision itself.</summary>
     public static bool Unproved(this Paper paper) =>
         paper is { Service: { ProofFileId: null, Portal: null }, Code: not "DOC27" } and not { Code: "DOC03", Service.Through: not null };
 
-    /// <summary>What proves a way of service.</summary>
+    /// <summary>Names the proof that a method of service requires.</summary>
     public static string ProofOf(ServiceMethod method) =>
         method switch
         {
@@ -71,7 +71,7 @@ internal static class ServiceProof
             _ => "签名的送达回证",
         };
 
-    // Nobody signs for it by hand, so it bears the seal.
+    // The proof of an online service. Nobody signs it by hand, so it carries the seal.
     private static IReadOnlyList<Block> Online(Case caseFile, Paper paper, Service service, PortalDelivery sent) =>
         [
             new Form([

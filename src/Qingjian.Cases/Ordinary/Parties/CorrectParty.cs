@@ -2,13 +2,13 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Ordinary.Parties;
 
-/// <summary>补正当事人信息: completes or corrects what the papers say of the party. Papers that were served stay as they are. Another kind or identity is
-/// only proposed, for the head who filed the case filed it against the former one.</summary>
+/// <summary>补正当事人信息: completes or corrects the party's details. Served papers stay unchanged. A change of kind or identity is only proposed, because the head
+/// approved the filing against the former party.</summary>
 internal sealed class CorrectParty(CaseServices services, ISources sources) : CaseAction<CorrectParty.Request>(services)
 {
     /// <param name="Form">Its kind as the officer enters it.</param>
     /// <param name="CreditCode">统一社会信用代码 of an organisation.</param>
-    /// <param name="Reason">What it rests on; needed where something that stood there is changed.</param>
+    /// <param name="Reason">The grounds for the correction; required when an existing value is changed.</param>
     /// <param name="Version">Version of the case shown.</param>
     internal sealed record Request(
         PartyForm? Form,
@@ -24,7 +24,7 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
         /// <summary>Number of the identity document of a 自然人 or of the 经营者.</summary>
         public string? IdNumber { get; init; }
 
-        /// <summary>Of a responsible person: what he was in the firm; null leaves it.</summary>
+        /// <summary>A responsible person's position in the firm; null leaves it unchanged.</summary>
         public string? Position { get; init; }
     }
 
@@ -111,7 +111,7 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
             work.AddHistory("撤回更正当事人的申请", reason);
             return null;
         }
-        // Under the same code another name is still the same party, until a decision bears the former one.
+        // A new name under the same code is still the same party, until a decision has been issued in the former name.
         var renamed = UserInput.NameKey(party.Name) != UserInput.NameKey(was.Name);
         var another =
             party.Kind != was.Kind
@@ -120,7 +120,7 @@ internal sealed class CorrectParty(CaseServices services, ISources sources) : Ca
             || (was.OperatorNumber is not null && party.OperatorNumber != was.OperatorNumber)
             || (string.IsNullOrEmpty(was.CreditCode) ? renamed : party.CreditCode != was.CreditCode)
             || (caseFile is { Report: not null, Decision: null } && PartyChange.Unfit(caseFile, party).Count > 0);
-        // Before the filing is approved the head reads the party anyway.
+        // No separate approval is needed before the filing is approved, because the head then checks the party anyway.
         var asks = another && PartyChange.Open.Contains(caseFile.State);
         if (await work.Check(ChangeRules, new(work, party, reason, another, renamed, asks)) is { } why)
             return why;

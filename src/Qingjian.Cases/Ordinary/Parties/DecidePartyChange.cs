@@ -4,7 +4,7 @@ using Qingjian.Cases.Ordinary.Serving;
 
 namespace Qingjian.Cases.Ordinary.Parties;
 
-/// <summary>A head answers the proposal of another party.</summary>
+/// <summary>A head approves or refuses a proposal to change the party.</summary>
 internal abstract class DecidePartyChange(CaseServices services) : CaseAction<ReasonRequest>(services)
 {
     protected override CaseRoleKind? Role => CaseRoleKind.FilingApprover;

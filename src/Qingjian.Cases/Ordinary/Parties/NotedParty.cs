@@ -18,14 +18,14 @@ internal sealed record NotedParty(PartyForm Form, string Name, string CreditCode
             ? new(form, seen.PartyName, seen.CreditCode, seen.Representative, seen.PartyIdentity, seen.Address)
             : null;
 
-    /// <summary>As it stands at the head of an order that was served, whichever version of the app made that.</summary>
+    /// <summary>Reads the party from the header of a served order, whichever version of the app produced the order.</summary>
     public static async Task<NotedParty?> Of(MattersDb db, SiteOrder order, CancellationToken ct)
     {
         if (await db.Set<Paper>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == order.PaperId, ct) is not { } paper)
             return null;
         var head = PaperContent.FromJson(paper.Content).Blocks.OfType<Paragraph>().TakeWhile(line => line.Kind == ParagraphKind.Flush);
         var said = head.Select(line => line.Text.Split('：', 2)).Where(parts => parts.Length == 2).ToLookup(parts => parts[0], parts => parts[1].Trim());
-        // The words for its address and its head tell the four kinds apart.
+        // The labels of the address and of the representative distinguish the four kinds of party.
         foreach (var form in Enum.GetValues<PartyForm>())
             if (PartyWords.Of(form) is var words && said.Contains(words.Address) && (words.Address != "住所" || said.Contains(words.Representative)))
             {
@@ -45,7 +45,7 @@ internal sealed record NotedParty(PartyForm Form, string Name, string CreditCode
     }
 
     /// <summary>The party, completed by what was known before.</summary>
-    /// <param name="registered">The register has it with a credit code, so its name and code there hold.</param>
+    /// <param name="registered">The register lists the party with a credit code, so the registered name and code take precedence.</param>
     public Party Over(Party known, bool registered)
     {
         var address = UserInput.Optional(Address) ?? known.Address;

@@ -4,10 +4,10 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Cases.Ordinary.Parties;
 
-/// <summary>当事人 as an officer entered or corrected it. A 个体工商户 is kept as an organisation, with his credit code.</summary>
+/// <summary>当事人 as an officer entered or corrected it. A 个体工商户 is stored as an organisation, with its credit code.</summary>
 internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, string? LegalRepresentative, string Address, string? Phone)
 {
-    /// <summary>What lists read while the key is lost.</summary>
+    /// <summary>The placeholder that lists read when the encryption key is lost.</summary>
     public const string Unreadable = $$"""{"kind":"organisation","name":"{{EncryptedAttribute.Unreadable}}","address":""}""";
 
     /// <summary>The kind that an officer entered; null where nobody was asked.</summary>
@@ -16,13 +16,13 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
     /// <summary>Of a 个体工商户: the number of the identity document of his 经营者, who stands in <see cref="LegalRepresentative"/>.</summary>
     public string? OperatorNumber { get; init; }
 
-    /// <summary>Set where he answers for the act of a firm (双罚).</summary>
+    /// <summary>Set when the party is a person who is liable for the act of a firm (双罚).</summary>
     public PartyPost? Post { get; init; }
 
     /// <summary>Name with code and representative, as papers begin.</summary>
     public string Described => $"{Name}（{string.Join('；', Particulars().Select(each => $"{each.Word}：{each.Value}"))}）";
 
-    /// <summary>What papers say below its name, each with the word that its kind has for it.</summary>
+    /// <summary>The details that papers print below the party's name, each with the label for this kind of party.</summary>
     public List<(string Word, string Value)> Particulars()
     {
         var words = Words();
@@ -40,7 +40,7 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
         return [.. all.Where(each => each.Value is not null).Select(each => (each.Word, each.Value!))];
     }
 
-    /// <summary>Its kind, or all that it may be where nobody entered one. Either may then be a 个体工商户.</summary>
+    /// <summary>The party's form, or every possible form if none was entered. Both a person and an organisation may then be a 个体工商户.</summary>
     public IReadOnlyList<PartyForm> Forms() =>
         Form is { } form ? [form]
         : Kind == PartyKind.Person ? [PartyForm.NaturalPerson, PartyForm.IndividualBusiness]
@@ -48,14 +48,14 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
 
     public PartyWords Words() => PartyWords.Of(Kind == PartyKind.Person ? PartyForm.NaturalPerson : Form);
 
-    /// <summary>Whose amounts hold for the hearing and on the spot. No text says which a 个体工商户 has; he is a natural person (民法典 art 54), and
-    /// a hearing too many harms nobody.</summary>
+    /// <summary>The kind whose thresholds apply to hearings and on-the-spot penalties. No law says which apply to a 个体工商户; he is a natural person (民法典 art 54),
+    /// and an extra hearing harms nobody.</summary>
     public PartyKind CountsAs() => Form == PartyForm.IndividualBusiness ? PartyKind.Person : Kind;
 
     /// <summary>A 个体工商户 without a 字号, who goes by the name of his 经营者.</summary>
     public bool Unnamed() => Form == PartyForm.IndividualBusiness && Name == LegalRepresentative;
 
-    /// <summary>How papers address it.</summary>
+    /// <summary>How papers address the party.</summary>
     public string You() =>
         Form is null ? PartyAddress.Either
         : Kind == PartyKind.Person || Unnamed() ? "你"
@@ -63,7 +63,8 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
 
     public string KindWord() => Form?.InChinese() ?? (Kind == PartyKind.Person ? "公民" : "法人或者其他组织");
 
-    /// <summary>Nobody entered its kind, and neither name nor code shows an organisation: it may be a citizen, whose hearing begins far lower.</summary>
+    /// <summary>Whether no form was entered and neither name nor code indicates an organisation. The party may then be a citizen, whose hearing threshold is
+    /// far lower.</summary>
     public bool Doubtful() =>
         this is { Form: null, Kind: PartyKind.Organisation }
         && (
@@ -72,7 +73,8 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
                 : !Name.Contains("公司", StringComparison.Ordinal)
         );
 
-    /// <summary>Whether the record of a visit is about it. A record names the firm and not its manager, and a farm or a shop rather than who runs it.</summary>
+    /// <summary>Whether an inspection record concerns this party. A record names the firm rather than its manager, and a farm or shop rather than its
+    /// operator.</summary>
     public bool IsMeantBy(RecordContent record)
     {
         var named = UserInput.NameKey(record.PartyName);
@@ -86,8 +88,8 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
             || (runs is { Length: > 0 } && $"{named} {record.LegalRepresentative} {record.SiteContact}".Contains(runs, StringComparison.Ordinal));
     }
 
-    /// <summary>Whether it is the source of the register. The accounts of a source read the cases in its file, so a case against somebody else lies in
-    /// none. A farmer may stand in the register under the name of his farm, without a code.</summary>
+    /// <summary>Whether the party is the registered source. A source's accounts can read the cases in its file, so a case against somebody else is linked to no
+    /// source. A farmer may be registered under the name of his farm, without a code.</summary>
     public bool Is(Party registered) =>
         registered.CreditCode is not { } code || (Kind == registered.Kind && (CreditCode is null ? Name == registered.Name : CreditCode == code));
 
@@ -100,11 +102,11 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
         && other.Kind == PartyKind.Person
         && (CreditCode is null || other.CreditCode is null ? UserInput.NameKey(Name) == UserInput.NameKey(other.Name) : CreditCode == other.CreditCode);
 
-    /// <summary>As the registry has a source.</summary>
+    /// <summary>Builds a party from the register entry of a source.</summary>
     public static Party Of(SourceEnterprise source) =>
         new(PartyKind.Organisation, source.PartyName, source.CreditCode, source.LegalRepresentative, source.Address, source.ContactPhone);
 
-    /// <summary>The same with what officers wrote down on site, where it has nothing.</summary>
+    /// <summary>Returns the party with blank fields filled from what officers noted on site.</summary>
     public Party Completed(string? representative, string? address) =>
         this with
         {
@@ -113,7 +115,7 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
             Address = string.IsNullOrWhiteSpace(Address) ? address ?? "" : Address,
         };
 
-    /// <summary>What a paper has to say of it and cannot, each by its word.</summary>
+    /// <summary>The labels of the details that a paper must state but that are still missing.</summary>
     public List<string> Lacks()
     {
         var words = Words();
@@ -129,7 +131,7 @@ internal sealed record Party(PartyKind Kind, string Name, string? CreditCode, st
     }
 }
 
-/// <summary>For which firm a responsible person answers, and as what.</summary>
+/// <summary>The firm for which a responsible person is liable, and his position in it.</summary>
 internal sealed record PartyPost(string Firm, string Position);
 
 internal enum PartyKind

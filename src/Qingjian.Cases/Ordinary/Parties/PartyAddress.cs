@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Ordinary.Parties;
 
-/// <summary>Papers are worded for any party, 你（单位）; when one is issued it says 你 or 你单位, as the kind of its party wants.</summary>
+/// <summary>Papers are drafted with 你（单位）. On issue this becomes 你 or 你单位, according to the kind of party.</summary>
 internal static class PartyAddress
 {
     public const string Either = "你（单位）";

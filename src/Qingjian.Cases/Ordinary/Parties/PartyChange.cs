@@ -5,10 +5,10 @@ namespace Qingjian.Cases.Ordinary.Parties;
 /// <summary>Another kind or identity of the party, which an officer proposed and a head has not yet decided.</summary>
 internal sealed record PartyChange(Party Party, string Reason, string ByName, DateTimeOffset At)
 {
-    /// <summary>Where it can be proposed and decided.</summary>
+    /// <summary>The states in which a change can be proposed and decided.</summary>
     public static readonly CaseState[] Open = [.. CaseStateMachine.Undecided, CaseState.Suspended];
 
-    /// <summary>What differs, for the time line. It does not repeat a person's number, address or telephone.</summary>
+    /// <summary>The differences, for the history. They do not repeat a person's number, address or telephone.</summary>
     public static List<(string Said, bool Replaces, bool OnPaper)> Between(Party was, Party now)
     {
         var (words, person) = (now.Words(), was.Kind == PartyKind.Person || now.Kind == PartyKind.Person);
@@ -41,7 +41,7 @@ internal sealed record PartyChange(Party Party, string Reason, string ByName, Da
 
     /// <summary>From now on the case is against this party. A tier that does not hold for its kind is dropped, and a notice that waits for its service
     /// is void.</summary>
-    /// <param name="verb">What the time line begins with.</param>
+    /// <param name="verb">What the history entry begins with.</param>
     public static async Task<Refusal?> Apply(CaseWork work, Party party, string verb, string reason)
     {
         var (caseFile, was) = (work.Case, work.Case.Party);

@@ -22,7 +22,7 @@ internal sealed record PartyInput(PartyForm? Form, string? Name)
     public string? Phone { get; init; }
 
     /// <summary>The party, or every fault by its field.</summary>
-    /// <param name="known">What the register or the case has: a code or telephone that came from there is not held against whoever enters the rest.</param>
+    /// <param name="known">The party as the register or the case has it. A code or telephone number taken from there is not validated again.</param>
     /// <param name="at">What the names of the fields begin with.</param>
     public Outcome<Party> Read(Party? known, string at = "party.")
     {

@@ -10,10 +10,11 @@ internal sealed class ElementTables(IOptions<StorageOptions> storage)
     public LawTable<ElementLaw.Table> Versions { get; } = new(storage.Value, "violation-elements");
 }
 
-/// <summary>What a violation has to be proven by, as <c>law/violation-elements</c> says of all and the catalogue of its cause.</summary>
+/// <summary>The elements that must be proven for a violation: general ones from <c>law/violation-elements</c>, and those of its cause from the
+/// catalogue.</summary>
 internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
 {
-    // The law of its last day holds for an act that went on, so that has to be established.
+    // A continuing act falls under the law in force on its last day, so the continuation must be proven.
     private static readonly ViolationElement Lasted = new("lasted", "行为持续到新法施行以后", "施工、生产记录，新法施行以后的检查笔录、监测数据");
 
     // Whatever its cause, a paper that finds an exceedance has to prove it.
@@ -24,17 +25,15 @@ internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
 
     private readonly LawTable<Table> tables = files.Versions;
 
-    /// <summary>Words that find an exceedance.</summary>
+    /// <summary>Matches wording that asserts an exceedance.</summary>
     [GeneratedRegex(
         "(?<!未|不|不得|没有|掩盖|避免|防止)(?:超标(?!车)|(?:超过|超出|高于)[^。；，]{0,50}?(?:排放标准|限值|标准值|管控值|管制值|许可排?放?浓度))"
             + "|(?:浓度|排放|水质|[废污]水|废气|噪声)(?:均|仍)?(?:未|不)达标|(?<!不得)(?:未|不)达标排放"
     )]
     public static partial Regex Exceeds { get; }
 
-    /// <summary>
-    /// For each violation of a case the general elements, then those of its cause. What came with the clue shows the first alone, so for a further one only
-    /// the ticks of the officers count; the party is proven once.
-    /// </summary>
+    /// <summary>Lists for each violation the general elements, then those of its cause. Evidence from the clue proves only the first violation, so for further
+    /// ones only the officers' ticks count. The party is proven once.</summary>
     public IReadOnlyList<ViolationElement> For(Case caseFile) =>
         [
             .. from one in caseFile.Violations()
@@ -66,7 +65,7 @@ internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
                 },
         ];
 
-    /// <summary>What a case has for those of some elements that only a measurement proves.</summary>
+    /// <summary>Collects the case's evidence for those of the given elements that only a measurement can prove.</summary>
     public Measurements Measured(Case caseFile, IEnumerable<ElementProof> proofs, IReadOnlyList<CaseEvidence> evidence, IReadOnlyList<Sampling> samplings) =>
         new(caseFile, [.. proofs.Where(each => each.Element.Measured)], evidence, samplings, Methods(caseFile.ActTo), one =>
             book.Causes(one.ActTo).Entry(one.CauseCode)?.Element
@@ -74,13 +73,13 @@ internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
 
     private bool IsMeasured(ViolationElement element, Violation one) => FitOf(element, one)?.Measured == true;
 
-    // Two causes may use one id for different things, so an element that no report shows is never a measured one.
+    // Two causes may use one id for different elements, so an element counts as measured only if a report can show it.
     private Fit? FitOf(ViolationElement element, Violation one) =>
         tables
             .On(one.ActTo)
             .Body.ProvedBy?.FirstOrDefault(each => each.Elements.Contains(element.Id) && (!each.Measured || element.ShownBy.Contains(EvidenceSort.Report)));
 
-    /// <summary>The ways of sampling for an act of a Beijing day.</summary>
+    /// <summary>The sampling methods that apply to an act on the given Beijing day.</summary>
     public IReadOnlyList<SamplingMethod> Methods(DateOnly day) => tables.On(day).Body.Sampling ?? [];
 
     /// <summary>The elements of its cause: those of the catalogue, and of the sets in a bureau's own file.</summary>
@@ -94,7 +93,7 @@ internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
             Enum.GetValues<EvidenceSort>().Where(sort => element.ShownBy.Contains($"{sort}", StringComparer.OrdinalIgnoreCase));
     }
 
-    // A case that was decided on a basis without tiers had to prove what the last file with sets asked, and no element that the catalogue added since.
+    // A case decided on a basis without tiers uses the elements of the last table version that has sets, and none that the catalogue added later.
     private IEnumerable<ViolationElement> AsDecided(Violation one) =>
         (tables.Ever.LastOrDefault(version => version.Body.Sets is [_, ..])?.Body.Sets ?? [])
             .Where(set => set.Causes.Contains(one.CauseCode))
@@ -141,22 +140,22 @@ internal sealed partial class ElementLaw(ElementTables files, Rulebook book)
     internal sealed record OfCauses(IReadOnlyList<string> Causes, IReadOnlyList<ViolationElement> Elements);
 }
 
-/// <summary>证明要件: one thing without which the violation is not proven.</summary>
+/// <summary>证明要件: one element without which the violation is not proven.</summary>
 /// <param name="Id">Its code.</param>
 /// <param name="Name">Chinese.</param>
 /// <param name="How">What usually proves it.</param>
 internal sealed record ViolationElement(string Id, string Name, string How)
 {
-    /// <summary>Sorts of evidence that count for it until the officers say otherwise.</summary>
+    /// <summary>The sorts of evidence presumed to prove this element until the officers say otherwise.</summary>
     public IReadOnlyList<EvidenceSort> ShownBy { get; init; } = [];
 
-    /// <summary>Only a monitoring report or automatic data prove it, and no reason takes their place.</summary>
+    /// <summary>Only a monitoring report or automatic data can prove this element; a written reason is no substitute.</summary>
     public bool Measured { get; init; }
 
     /// <summary>The kinds of evidence that can prove it; empty for all.</summary>
     public IReadOnlyList<EvidenceKind> Kinds { get; init; } = [];
 
-    /// <summary>What can prove it, in words; null where any evidence can.</summary>
+    /// <summary>The evidence that can prove this element, in words; null if any evidence can.</summary>
     public string? Accepts =>
         Measured ? "监测报告或者自动监测数据"
         : Kinds.Count > 0 ? string.Join('、', Kinds.Select(kind => kind.InChinese()))

@@ -11,20 +11,22 @@ internal sealed record ElementProof(ViolationElement Element, IReadOnlyList<stri
     /// <summary>Ids of all evidence of the case that could prove it.</summary>
     public IReadOnlyList<string> Fitting { get; init; } = [];
 
-    /// <summary>Why each piece counts for it that no officer has ticked, by its id.</summary>
+    /// <summary>For each piece of evidence that counts without an officer's tick, the reason why, by evidence id.</summary>
     public IReadOnlyDictionary<string, string> Presumed { get; init; } = new Dictionary<string, string>();
 
-    /// <summary>The step under which the reason for its gap is kept among what is <see cref="Forgone"/>, without an article.</summary>
+    /// <summary>The step name under which the reason for missing evidence is stored in <see cref="Forgone"/>, without an article.</summary>
     public string Step() => $"就“{Element.Name}”另行取证";
 
-    /// <summary>Whether the officers have written down why it needs no evidence of its own.</summary>
+    /// <summary>Whether the officers have recorded why the element needs no separate evidence.</summary>
     public bool IsExplained(Case caseFile) => !Element.Measured && caseFile.Forgone.Exists(each => each.Step == Step());
 
-    /// <summary>It is something measured or seen, so that a record or a report would show it unticked; none does, and nobody has said why.</summary>
+    /// <summary>Whether the element is measured or observed, so that a record or report would prove it without a tick, yet none does and no reason is
+    /// recorded.</summary>
     public bool IsPlainGap(Case caseFile) =>
         EvidenceIds.Count == 0 && Element.ShownBy.Contains(EvidenceSort.Report) && !IsExplained(caseFile) && !(Element.Measured && Fitting.Count == 0);
 
-    /// <summary>A piece that lay before the officers proves what they ticked; any other, what its sort shows.</summary>
+    /// <summary>Matches evidence to elements. A piece that the officers reviewed proves what they ticked; any other piece proves what its sort
+    /// implies.</summary>
     /// <param name="caseFile">The case.</param>
     /// <param name="elements">What it has to prove.</param>
     /// <param name="standing">Its evidence without what was excluded.</param>

@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Cases.Ordinary.Proof;
 
-/// <summary>An import can be corrected or taken back after its verdicts have gone into a case. No penalty may rest on what it said before.</summary>
+/// <summary>An import can be corrected or withdrawn after its verdicts have become evidence in a case. No penalty may rely on the earlier values.</summary>
 internal sealed class ImportedDataRule(MattersDb db, IExceedances exceedances)
 {
     public Rule<Proposal> Rule => new("imported-data-changed", "作为证据的导入数据没有被更正或者撤销", "行政处罚法第四十条、第四十一条", Broken);

@@ -1,9 +1,9 @@
 namespace Qingjian.Cases.Ordinary.Proof;
 
-/// <summary>What a case has for the elements that only a measurement proves, such as an exceedance.</summary>
-/// <param name="Proofs">Of those elements.</param>
-/// <param name="Evidence">Without what was excluded.</param>
-/// <param name="MediumOf">The element of the cause of a violation, such as water.</param>
+/// <summary>A case's evidence for the elements that only a measurement can prove, such as an exceedance.</summary>
+/// <param name="Proofs">The proofs of the measured elements.</param>
+/// <param name="Evidence">The case's evidence, without excluded pieces.</param>
+/// <param name="MediumOf">Gives the environmental medium of a violation's cause, such as water.</param>
 internal sealed record Measurements(
     Case Case,
     IReadOnlyList<ElementProof> Proofs,
@@ -16,13 +16,14 @@ internal sealed record Measurements(
     /// <summary>The name of the first such element that nothing in the file can prove.</summary>
     public string? Unproven => Proofs.FirstOrDefault(each => each.Fitting.Count == 0)?.Element.Name;
 
-    /// <summary>The reports on which such an element rests, or all while one has no proof. Each has its sampling where that still counts.</summary>
+    /// <summary>The reports on which a measured element relies, or all reports while any element has no proof. Each comes with its sampling, unless the
+    /// sampling record was excluded.</summary>
     public IEnumerable<(CaseEvidence Report, Sampling? Sampling)> Reports() =>
         from report in Evidence
         where report.MonitoringReport && Resting(report.Id).Any()
         select (report, Samplings.FirstOrDefault(each => each.ReportId == report.Id && Evidence.Any(piece => piece.Id == each.RecordId)));
 
-    /// <summary>What is wrong with a sampling, by itself and for the violations that rest on it.</summary>
+    /// <summary>The faults of a sampling, in itself and in relation to the violations that rely on it.</summary>
     public IEnumerable<string> Faults(Sampling sampling) =>
         sampling.Faults.Concat(Resting(sampling.ReportId).SelectMany(one => Unfit(sampling, one))).Distinct();
 
@@ -39,7 +40,7 @@ internal sealed record Measurements(
         var used = Methods.FirstOrDefault(each => each.Id == sampling.Method);
         if (used?.Element is { } medium && MediumOf(one) is ("water" or "air" or "noise") and var meant && meant != medium)
             yield return $"采样方式“{used.Name}”与案由不符";
-        // The words may speak of the automatic data, and a standard that the officer names may ask for another number.
+        // The wording of the facts may refer to the automatic data, and a standard named by the officer may require a different number of samples.
         if (Evidence.Any(each => each.Origin == "verdict") || sampling.Taken < sampling.Demanded || (used?.Samples is null && sampling.Demanded > 1))
             yield break;
         foreach (var method in Methods.Where(each => sampling.Taken < each.Samples && each.Words.Any(one.Facts.Contains)))

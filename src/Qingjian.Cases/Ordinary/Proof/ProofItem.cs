@@ -1,12 +1,12 @@
 namespace Qingjian.Cases.Ordinary.Proof;
 
-/// <summary>Evidence as a page names it and leads to it.</summary>
+/// <summary>A piece of evidence as a page shows it: a name and a link.</summary>
 /// <param name="Name">As the page shows it.</param>
 /// <param name="Path">Page of the console; null for a file.</param>
 /// <param name="FileId">Stored file; null for a page.</param>
 internal sealed record ProofItem(string Name, string? Path, string? FileId)
 {
-    /// <summary>Some pieces of a case. Photos and films are one item: they lie in the record.</summary>
+    /// <summary>Converts evidence of a case to items. Photos and videos become one item, because they are stored in the inspection record.</summary>
     public static IReadOnlyList<ProofItem> Of(Case caseFile, IReadOnlyList<CaseEvidence> pieces)
     {
         var photos = caseFile.InspectionId is null ? [] : pieces.Where(piece => piece.Origin == "photo").ToList();
@@ -16,7 +16,7 @@ internal sealed record ProofItem(string Name, string? Path, string? FileId)
         return items;
     }
 
-    /// <summary>One piece.</summary>
+    /// <summary>Converts one piece of evidence to an item.</summary>
     public static ProofItem Of(CaseEvidence piece) =>
         piece.Origin switch
         {

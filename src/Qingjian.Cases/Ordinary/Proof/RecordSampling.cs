@@ -2,15 +2,15 @@ using Qingjian.Cases.Ordinary.InvestigationStage;
 
 namespace Qingjian.Cases.Ordinary.Proof;
 
-/// <summary>登记采样情况: what the sampling record and the laboratory's certificate say of a monitoring report. A fault is kept as it is, and keeps a penalty
-/// from resting on the report.</summary>
+/// <summary>登记采样情况: records the details of a monitoring report's sampling record and laboratory certificate. A faulty sampling is stored as entered, and
+/// prevents a penalty from relying on the report.</summary>
 internal sealed partial class RecordSampling(CaseServices services, ElementLaw law) : CaseAction<RecordSampling.Request>(services)
 {
     /// <param name="EvidenceId">The report.</param>
     /// <param name="FileId">The sampling record; null keeps the one that was entered before.</param>
     /// <param name="Method">Id of a <see cref="SamplingMethod"/>.</param>
-    /// <param name="Standard">For a method that names none.</param>
-    /// <param name="Demanded">The same.</param>
+    /// <param name="Standard">The standard, for a method that names none.</param>
+    /// <param name="Demanded">The required number of samples, for a method that names no standard.</param>
     internal sealed record Request(
         long Version,
         [FormField("监测报告", Code = "no-report")] string EvidenceId,

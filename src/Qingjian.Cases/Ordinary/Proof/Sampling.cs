@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Ordinary.Proof;
 /// <param name="RecordId">Its sampling record among the evidence.</param>
 /// <param name="Method">Id of a <see cref="SamplingMethod"/>.</param>
 /// <param name="Standard">The standard and clause that say how many samples a result takes.</param>
-/// <param name="Demanded">That number.</param>
+/// <param name="Demanded">The number of samples that the standard requires.</param>
 /// <param name="Taken">The number of samples behind the result.</param>
 /// <param name="Point">Where they were taken.</param>
 /// <param name="Samplers">Names of those who took them.</param>
@@ -31,7 +31,7 @@ internal sealed record Sampling(
     bool Covered
 )
 {
-    /// <summary>What keeps the report from proving anything, in a few words each.</summary>
+    /// <summary>Short descriptions of the faults that make the report unusable as proof.</summary>
     public IReadOnlyList<string> Faults
     {
         get
@@ -49,7 +49,7 @@ internal sealed record Sampling(
         }
     }
 
-    /// <summary>Those of a case.</summary>
+    /// <summary>Loads the samplings of a case.</summary>
     public static async Task<IReadOnlyList<Sampling>> Of(MattersDb db, string caseId, CancellationToken ct) =>
         await db.Set<EvidenceLinks>().AsNoTracking().Where(each => each.Id == caseId).Select(each => each.Samplings).SingleOrDefaultAsync(ct) ?? [];
 }
@@ -77,6 +77,6 @@ internal sealed record SamplingMethod(string Id, string Name, string? Standard =
     /// <summary>water, air or noise; null for any.</summary>
     public string? Element { get; init; }
 
-    /// <summary>Facts that hold one of these words speak of a result that takes this many samples.</summary>
+    /// <summary>If the facts contain one of these words, they describe a result that needs this method's number of samples.</summary>
     public IReadOnlyList<string> Words { get; init; } = [];
 }

@@ -6,7 +6,8 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Ordinary.ResponsiblePersons;
 
-/// <summary>对责任人员立案: proposes a case against each, also when that of the firm is long closed. A head approves each, or all with the firm's.</summary>
+/// <summary>对责任人员立案: proposes a case against each responsible person, even if the firm's case closed long ago. A head approves each case separately, or all
+/// together with the firm's.</summary>
 internal sealed class FileResponsible(CaseServices services, LinkedCases linked) : CaseAction<FileResponsible.Request>(services)
 {
     /// <param name="Reason">立案理由.</param>
@@ -30,7 +31,7 @@ internal sealed class FileResponsible(CaseServices services, LinkedCases linked)
     }
 }
 
-/// <summary>An article that fines the responsible persons without 可以 wants a case against one of them, or a reason.</summary>
+/// <summary>An article that fines the responsible persons without 可以 requires a case against one of them, or a recorded reason.</summary>
 internal sealed class ResponsibleMandate(CaseLaw law) : IMandate
 {
     public IEnumerable<Mandate> Of(Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today) =>
@@ -38,7 +39,7 @@ internal sealed class ResponsibleMandate(CaseLaw law) : IMandate
 
     private Mandate? First(Case caseFile, Penalty? penalty, DateOnly today)
     {
-        // A 个体工商户 or a citizen is himself the one who answers.
+        // A 个体工商户 or a citizen is personally liable, so there is no separate responsible person.
         if (caseFile.Party.CountsAs() == PartyKind.Person || caseFile.Linked.Count > 0 || caseFile.Forgone.Exists(each => each.Step == LinkedCases.Step))
             return null;
         foreach (var one in caseFile.Punished(penalty).Where(each => each.Law is not null))

@@ -3,13 +3,13 @@ using Qingjian.Cases.Ordinary.Parties;
 
 namespace Qingjian.Cases.Ordinary.ResponsiblePersons;
 
-/// <summary>After each act on a case of a firm or of its responsible persons: the others get its new evidence and lose what it excluded, and the persons'
-/// cases are told what became of the firm's. A file that has gone to review takes no new piece until it is sent back.</summary>
+/// <summary>Runs after each action on a case of a firm or of its responsible persons. Copies new evidence and exclusions to the linked cases, and notes the
+/// outcome of the firm's case in the persons' cases. A case under review receives no new evidence until it is sent back.</summary>
 internal sealed class KeepInStep(MattersDb db) : IAfterEachAction<Case>
 {
     private static readonly CaseState[] Gathering = [CaseState.Filing, CaseState.Filed, CaseState.Investigating, CaseState.Suspended];
 
-    // Acts by which the case of the firm comes to an end, or says something else of the act.
+    // Actions that end the case of the firm, or change what it says of the violation.
     private static readonly string[] Told =
     [
         "case.refuse-filing",
@@ -36,14 +36,14 @@ internal sealed class KeepInStep(MattersDb db) : IAfterEachAction<Case>
         var secret = await db.CaseSeals.Where(seal => ids.Contains(seal.ObjectId)).Select(seal => seal.ObjectId).ToListAsync(ct);
         var (firms, entry) = (entity.Id == first, db.Entry(entity));
         var judged = pieces[entity.Id].Where(piece => db.Entry(piece).Property(each => each.Excluded).IsModified).ToList();
-        // That a piece says nothing of one person does not take it from the firm.
+        // Evidence excluded as irrelevant to one person remains valid in the firm's case.
         judged.RemoveAll(piece => !firms && piece.Excluded?.StartsWith(Exclusion.Unlawful.InChinese(), StringComparison.Ordinal) != true);
         var news = firms && (Told.Contains(work.Audit.Kind) || entry.Property(each => each.Undone).IsModified) ? work.Audit.Title : null;
         var renamed = firms && entity.Party.Post is null && entry.Property(each => each.Party).OriginalValue.Name != entity.Party.Name;
 
         foreach (var caseFile in family)
         {
-            // What a sealed case holds stays in sealed cases.
+            // Evidence of a sealed case is shared only with other sealed cases.
             var givers = family.FindAll(each => each != caseFile && (!secret.Contains(each.Id) || secret.Contains(caseFile.Id)));
             List<string> lines = [];
             if (Gathering.Contains(caseFile.State) || (caseFile == entity && caseFile is { SentBack: true, Report: null }))
@@ -69,7 +69,7 @@ internal sealed class KeepInStep(MattersDb db) : IAfterEachAction<Case>
             pieces[giver.Id].Where(piece => Common(giver, piece)).Select(piece => (giver.Party, piece));
     }
 
-    /// <summary>Whether a piece is shared. Who a person is and what he said in his defence is his own.</summary>
+    /// <summary>Whether a piece of evidence is shared. Evidence of a person's identity or defence stays in his own case.</summary>
     public static bool Common(Case giver, CaseEvidence piece) =>
         piece.Excluded is null && (giver.Party.Post is null || piece.Point is not (ProofPoint.Party or ProofPoint.Defence));
 
@@ -100,7 +100,7 @@ internal sealed class KeepInStep(MattersDb db) : IAfterEachAction<Case>
     }
 }
 
-/// <summary>The line that a linked case gets when another of them moves.</summary>
+/// <summary>Adds a history line to a case when a linked case changes.</summary>
 internal sealed class FollowLinked : EntityAction<Case, string>
 {
     public override Task<Refusal?> Execute(Case entity, string ask, UnitOfWork work)

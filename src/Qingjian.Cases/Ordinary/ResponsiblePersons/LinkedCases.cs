@@ -5,11 +5,11 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.ResponsiblePersons;
 
-/// <summary>A case against a responsible person, as the case that it came of names it.</summary>
+/// <summary>A case against a responsible person, as listed in the case from which it was opened.</summary>
 internal sealed record LinkedCase(string Id, string Name, string Position);
 
-/// <summary>双罚: begins the cases against those who are responsible for the act of a firm. Such a case lies in the file of no source, so the firm's
-/// accounts do not read it and nothing counts it against the firm.</summary>
+/// <summary>双罚: opens cases against the persons responsible for the act of a firm. Such a case is linked to no source, so the firm's accounts cannot read it
+/// and it never counts against the firm.</summary>
 internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
 {
     /// <summary>The step, as <see cref="Mandate"/> and <see cref="Forgone"/> name it.</summary>
@@ -17,8 +17,9 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
 
     private const int Max = 10;
 
-    /// <summary>With a filing: call it once the new case and its evidence are added to the context, and before the case's own first line is written.</summary>
-    /// <returns>Why not; faults name their field as <c>responsible.persons.0.name</c>.</returns>
+    /// <summary>Opens the persons' cases together with a filing. Call it after the new case and its evidence are added to the context, and before the case's
+    /// first history line is written.</summary>
+    /// <returns>The refusal, or null; faults name their field as <c>responsible.persons.0.name</c>.</returns>
     public async Task<Refusal?> AtFiling(Case caseFile, ResponsibleChoice? choice, UnitOfWork work)
     {
         if (choice is null or { Persons.Count: 0, Alone: false })
@@ -39,7 +40,7 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
         return null;
     }
 
-    /// <summary>Later, from the page of the case.</summary>
+    /// <summary>Opens the persons' cases after the filing, from the case page.</summary>
     public async Task<Refusal?> Later(CaseWork work, IReadOnlyList<ResponsibleInput> typed, string reason)
     {
         if (!Read(work.Case, typed, "").Try(out var persons, out var why))
@@ -57,7 +58,7 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
         return null;
     }
 
-    /// <summary>What the article says of the persons: that of the chosen tier, or before a choice those of all that can be chosen.</summary>
+    /// <summary>The provisions that fine responsible persons: that of the chosen tier or, before a choice, those of all candidate tiers.</summary>
     public IReadOnlyList<LawCandidate> Provisions(Violation one) =>
         [
             .. (one.Law is { } basis ? [basis.Chosen with { Tier = law.Terms(one, db.Today) }] : law.Candidates(one.CauseCode, one.ActTo, db.Today)).Where(
@@ -114,7 +115,7 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
                 Division = caseFile.Division,
                 Agency = caseFile.Agency,
                 Party = person,
-                // A clue has one case; this one stands for its own.
+                // A clue has only one case, so this case uses its own id as the clue id.
                 ClueId = id,
                 ClueNumber = caseFile.ClueNumber,
                 ThreadId = caseFile.ThreadId,
@@ -141,7 +142,7 @@ internal sealed class LinkedCases(MattersDb db, CaseLaw law, Clocks clocks)
         return opened;
     }
 
-    // The act is the firm's; article and amount are his own, and are chosen in his case.
+    // Copies the firm's violations without basis and assessment, which are chosen in the person's own case.
     private static void Take(Case caseFile, List<Violation> violations)
     {
         caseFile.Further = [];

@@ -5,16 +5,16 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Ordinary.ResponsiblePersons;
 
-/// <summary>What an article says of the responsible persons, in the shape of a basis of their own.</summary>
+/// <summary>Converts what an article provides for responsible persons into a legal basis of their own.</summary>
 internal static class PersonsLaw
 {
-    /// <summary>What his case has to prove beyond the act of the firm. No sort of evidence shows it by itself.</summary>
+    /// <summary>The element that a responsible person's case must prove in addition to the firm's act. No sort of evidence proves it without a tick.</summary>
     public static readonly ViolationElement Responsibility = new("responsibility", "本人负有责任", "任职文件、职责分工、签批记录、本人和同事的询问笔录");
 
-    /// <summary>The paragraph that fines them, as papers write it.</summary>
+    /// <summary>The paragraph that fines the responsible persons, as papers cite it.</summary>
     public static string Article(LawCandidate firms) => CaseText.Article(firms.Tier?.Persons?.Penalty ?? firms.PenaltyLaw);
 
-    /// <summary>The bases for a responsible person, of those for his firm. Tiers of the firm that fine him alike are one.</summary>
+    /// <summary>Derives a responsible person's bases from the firm's. Tiers of the firm that fine him alike are merged.</summary>
     public static IReadOnlyList<LawCandidate> Of(IEnumerable<LawCandidate> firms) =>
         [
             .. firms
@@ -27,7 +27,7 @@ internal static class PersonsLaw
                 }),
         ];
 
-    /// <summary>The sentence that ties him to the act; nothing in the case of a firm.</summary>
+    /// <summary>The sentence that links the responsible person to the act; empty in a firm's case.</summary>
     public static IEnumerable<Block> Answering(Case caseFile)
     {
         if (caseFile.Party.Post is not { } post)
@@ -38,7 +38,7 @@ internal static class PersonsLaw
         );
     }
 
-    // What stands for several tiers must not say of him what holds for the first alone.
+    // A merged tier must not state a title or condition that applies only to the first of its tiers.
     private static LawCandidate One(List<LawCandidate> same)
     {
         var (first, tier) = (same[0], same[0].Tier!);

@@ -14,7 +14,7 @@ internal static class ReadLinked
     /// <param name="Position">Null for the firm.</param>
     /// <param name="Basis">The articles and tiers that it rests on; empty before they are chosen.</param>
     /// <param name="Penalty">What was decided; null before.</param>
-    /// <param name="Fell">It ended without a penalty, or its decision no longer stands.</param>
+    /// <param name="Fell">The case ended without a penalty, or its decision no longer stands.</param>
     internal sealed record Line(string Id, string Number, string Party, string? Position, CaseState State, string Basis, string? Penalty, bool Fell);
 
     public static void Map(RouteGroupBuilder cases) => cases.MapGet("/{id}/linked", Handle).Requires(Permission.ReadCases).WithSummary("双罚的关联案件");

@@ -11,8 +11,8 @@ internal sealed record ResponsibleInput(string Name, [property: FormField("èŒåŠ
     public string? IdNumber { get; init; }
     public string? Address { get; init; }
 
-    /// <summary>He as the party of his own case.</summary>
-    /// <param name="firm">Its name.</param>
+    /// <summary>Validates the input and returns the person as the party of his own case.</summary>
+    /// <param name="firm">The firm's name.</param>
     /// <param name="at">What the names of the fields begin with.</param>
     public Outcome<Party> Read(string firm, string at)
     {
@@ -32,7 +32,7 @@ internal sealed record ResponsibleInput(string Name, [property: FormField("èŒåŠ
 /// <param name="Persons">Each gets a case of his own; empty for none.</param>
 internal sealed record ResponsibleChoice(IReadOnlyList<ResponsibleInput> Persons)
 {
-    /// <summary>The firm gets no case here, for instance because it was fined before: the case is that of the first person.</summary>
+    /// <summary>No case is opened against the firm, for instance because it was already fined; the new case is against the first person.</summary>
     public bool Alone { get; init; }
 
     /// <summary>Why nobody gets a case although the article orders it. Without persons and without this, the question stays open.</summary>

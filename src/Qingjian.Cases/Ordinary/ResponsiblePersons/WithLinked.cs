@@ -3,7 +3,7 @@ namespace Qingjian.Cases.Ordinary.ResponsiblePersons;
 /// <summary>One signature for the filing of a firm and those of its responsible persons. Each case passes its own guards and has its own record.</summary>
 internal static class WithLinked
 {
-    /// <summary>Takes an act on each linked case whose filing waits for it; the first that refuses stops all.</summary>
+    /// <summary>Runs an action on each linked case whose filing waits for it; the first refusal stops all.</summary>
     public static async Task<Refusal?> Each<TAction, TRequest>(CaseWork work, Func<Case, bool> waits, Func<Case, TRequest> ask)
         where TAction : EntityAction<Case, TRequest>
     {

@@ -6,7 +6,7 @@ namespace Qingjian.Cases.Ordinary.Serving;
 [Issues("ANNOUNCE")]
 internal sealed class AnnouncePaper(CaseServices services) : PaperAction<AnnouncePaper.Request>(services)
 {
-    // Set by this system: a newspaper takes some days, and a later day would stop the case's clock by a slip of the pen.
+    // Set by this program: a newspaper takes some days, and a later day, entered by mistake, would suspend the case's deadline.
     private const int FarthestDays = 14;
 
     /// <param name="Reason">Why no other way reaches the party, and what was tried.</param>

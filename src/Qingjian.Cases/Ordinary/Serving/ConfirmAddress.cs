@@ -20,7 +20,7 @@ internal sealed class ConfirmAddress(CaseServices services) : CaseAction<Confirm
         return null;
     }
 
-    /// <param name="signed">Who confirms it online now; null leaves a line for the party's pen.</param>
+    /// <param name="signed">Names who confirms it online now; null leaves a line for a handwritten signature.</param>
     public static async Task Issue(CaseWork work, Request request, string? signed)
     {
         var (address, receiver) = (UserInput.Line(request.Address), UserInput.Line(request.Receiver));

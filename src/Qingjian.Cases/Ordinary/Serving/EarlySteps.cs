@@ -5,10 +5,11 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.Serving;
 
-/// <summary>Steps that do not keep the times which run from a service. The acts refuse them, so they come about only when its day is corrected.</summary>
+/// <summary>Steps taken too early: before a paper was served, or before a period that runs from its service ended. The actions refuse such steps, so they come
+/// about only when the day of service is corrected.</summary>
 internal static class EarlySteps
 {
-    /// <summary>Each as a sentence.</summary>
+    /// <summary>Describes each premature step in one sentence.</summary>
     public static List<string> Of(Case caseFile, IReadOnlyList<Paper> papers, IReadOnlyList<DeadlineInstance> clocks, Rulebook book) =>
         [.. Hearing(caseFile, papers, clocks, book), .. Execution(caseFile, papers, clocks, book)];
 

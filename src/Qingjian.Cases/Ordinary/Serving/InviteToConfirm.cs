@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Ordinary.Serving;
 
-/// <summary>请当事人网上确认送达方式. From then on the party finds the case in its own pages.</summary>
+/// <summary>请当事人网上确认送达方式: invites the party to confirm online. From then on the party can see the case in its portal.</summary>
 internal sealed class InviteToConfirm(CaseServices services) : CaseAction<EmptyRequest>(services)
 {
     protected override async Task<bool> IsOffered(CaseWork work) =>

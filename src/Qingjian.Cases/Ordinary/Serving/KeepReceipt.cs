@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Ordinary.Serving;
 
-/// <summary>A receipt from a phone that does not become the proof of service lies in the file all the same, and the time line says why.</summary>
+/// <summary>A receipt from a phone that does not become the proof of service is still stored in the file, and the history says why.</summary>
 internal sealed class KeepReceipt(CaseServices services) : CaseAction<KeepReceipt.Further>(services)
 {
     internal sealed record Further(StoredFile Sheet, string Line);

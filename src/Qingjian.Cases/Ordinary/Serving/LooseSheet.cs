@@ -2,7 +2,7 @@ using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Cases.Ordinary.Serving;
 
-/// <summary>A sheet that is printed to be signed, and not issued: what counts is its scan. Without a sheet each answer is a 404.</summary>
+/// <summary>A sheet that is printed for signing but not issued; only its scan goes on record. A null sheet gives a 404.</summary>
 internal sealed class LooseSheet(MattersDb db, PdfConverter converter)
 {
     public const string PdfType = "application/pdf";
@@ -19,7 +19,7 @@ internal sealed class LooseSheet(MattersDb db, PdfConverter converter)
             : why.WithStatus(StatusCodes.Status503ServiceUnavailable);
     }
 
-    /// <summary>SHA-256 of what it says.</summary>
+    /// <summary>The SHA-256 of the sheet's content.</summary>
     public static string Digest(PaperContent sheet) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(sheet.ToJson())));
 
     private byte[] Write(PaperContent sheet) => PaperWriter.Write(sheet, PaperLook.Official, db.Now);

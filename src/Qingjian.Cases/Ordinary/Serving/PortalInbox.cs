@@ -2,7 +2,7 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Cases.Ordinary.Serving;
 
-/// <summary>Shows the party what it was asked to confirm, and each paper that arrived until it says that it has it.</summary>
+/// <summary>Shows the party its invitations to confirm an address, and each delivered paper until the party acknowledges it.</summary>
 internal sealed class PortalInbox(MattersDb db) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["文书送达"];

@@ -3,13 +3,13 @@ using Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 namespace Qingjian.Cases.Ordinary.Serving;
 
-/// <summary>网上送达: electronic service into the party's own pages (办法30 art 60), where the program itself knows what arrived and when.</summary>
+/// <summary>网上送达: electronic service to the party's portal (办法30 art 60), where the program itself records what arrived and when.</summary>
 internal static class PortalService
 {
-    /// <summary>It names the party, so that a consent does not pass to another who takes its place in the case.</summary>
+    /// <summary>The address includes the party's name, so that consent does not pass to a party that replaces it in the case.</summary>
     public static string AddressOf(Case caseFile) => $"{caseFile.Party.Name}在本系统企业端的账号";
 
-    /// <summary>The confirmation that holds now, if it agrees to this way.</summary>
+    /// <summary>The current address confirmation, if it consents to service through the portal.</summary>
     public static async Task<ServiceAddress?> Consent(MattersDb db, Case caseFile, CancellationToken ct) =>
         await ServiceAddress.Holding(db, caseFile.Id, ct) is { } last && last.Electronic == AddressOf(caseFile) ? last : null;
 
@@ -20,14 +20,14 @@ internal static class PortalService
     public static async Task<bool> Offered(CaseWork work) =>
         work.Case.EnterpriseId is not null && await work.Db.HasOfficialSeal(work.Case.Agency.Name, work.Case.Division, work.Cancellation);
 
-    /// <summary>Why nothing can be put before the party.</summary>
+    /// <summary>Refuses if papers cannot be delivered to the party online.</summary>
     public static async Task<Refusal?> Unreachable(CaseWork work) =>
         !await Offered(work) ? Refusal.Of("no-portal", "网上送达须本机关已启用电子印章，并且当事人是已建档的企业。请改用其他方式。")
         : !await work.Officials.HasAccount(work.Case.EnterpriseId!, work.Cancellation)
             ? Refusal.Of("no-party-account", "当事人没有可用的企业账号。请安全管理员在“企业账号”中开通，或者改用其他方式。")
         : null;
 
-    /// <summary>What is wrong with the stamp of a paper that is still to be served; null where nothing is.</summary>
+    /// <summary>Describes a problem with the stamp of a paper that is still to be served; null if there is none.</summary>
     public static async Task<string?> Warning(MattersDb db, Paper paper, CancellationToken ct) =>
         !paper.GoesToParty() || paper is not { Service: null, CancelledReason: null } ? null
         : !(await db.Stamped([paper.Id], ct)).TryGetValue(paper.Id, out var stamped) ? (await db.LacksStamp(paper, db.Today, ct))?.Message
@@ -37,7 +37,7 @@ internal static class PortalService
             ? $"《{paper.Title}》盖的是自制印章，不是制章单位制发的，效力可能受到质疑。建议打印盖章后用其他方式送达。"
         : null;
 
-    /// <summary>The service as it happens now, or what stands in its way.</summary>
+    /// <summary>Returns the record of a portal service made now, or the refusal that prevents it.</summary>
     public static async Task<Outcome<Service>> Deliver(CaseWork work, Paper paper)
     {
         if (!paper.GoesToParty())

@@ -2,8 +2,8 @@ using Qingjian.Cases.Ordinary.Papers;
 
 namespace Qingjian.Cases.Ordinary.Serving;
 
-/// <summary>上传送达凭证 (办法30 art 59): the signed receipt, or what proves the way of service, comes after the service was registered. One that is
-/// replaced stays in the file.</summary>
+/// <summary>上传送达凭证 (办法30 art 59): attaches the signed receipt or other proof after the service was registered. A replaced proof stays in the case
+/// file.</summary>
 internal sealed class ProveService(CaseServices services) : PaperAction<ProveService.Request>(services)
 {
     internal sealed record Request(long Version, [FormField("送达凭证")] string FileId, [FormField("更换的理由", Optional = true, MaxLength = 500)] string? Reason = null)

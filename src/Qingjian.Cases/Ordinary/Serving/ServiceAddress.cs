@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Ordinary.Serving;
 
-/// <summary>送达地址确认书 (DOC37): where the party takes papers, and whether it takes them electronically. The last one that was signed holds.</summary>
+/// <summary>送达地址确认书 (DOC37): where the party receives papers, and whether it accepts them electronically. The latest signed confirmation applies.</summary>
 internal sealed class ServiceAddress : IDivisionScoped
 {
     public required string Id { get; init; }
@@ -13,13 +13,13 @@ internal sealed class ServiceAddress : IDivisionScoped
     public string? Electronic { get; init; }
     public required string PaperId { get; init; }
 
-    /// <summary>From 1 in its case.</summary>
+    /// <summary>The position within its case, counted from 1.</summary>
     public int Ordinal { get; init; }
 
     /// <summary>Beijing day of the party's signature; null until the signed sheet is on file.</summary>
     public DateOnly? SignedOn { get; set; }
 
-    /// <summary>The last one of a case that was signed.</summary>
+    /// <summary>Finds the latest signed confirmation of a case.</summary>
     public static Task<ServiceAddress?> Holding(MattersDb db, string caseId, CancellationToken ct) =>
         db.Set<ServiceAddress>()
             .AsNoTracking()
@@ -27,7 +27,7 @@ internal sealed class ServiceAddress : IDivisionScoped
             .OrderByDescending(each => each.Ordinal)
             .FirstOrDefaultAsync(ct);
 
-    /// <summary>Those of a case, the latest first.</summary>
+    /// <summary>Lists the confirmations of a case, the latest first.</summary>
     public static Task<List<ServiceAddress>> Of(CaseWork work) =>
         work.Db.Set<ServiceAddress>().Where(each => each.CaseId == work.Case.Id).OrderByDescending(each => each.Ordinal).ToListAsync(work.Cancellation);
 }

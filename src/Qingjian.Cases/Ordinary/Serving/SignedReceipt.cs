@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Ordinary.Serving;
 /// <param name="Officers">Names of the two who served it.</param>
 /// <param name="Sheet">PNG or JPEG.</param>
 /// <param name="RefusalReason">Set where the paper was left (留置送达).</param>
-/// <param name="Photos">How many photos of the leaving stand on the sheet.</param>
+/// <param name="Photos">The number of photos on the sheet that show the paper being left.</param>
 internal sealed record SignedReceipt(
     DateTimeOffset At,
     string Place,
@@ -22,7 +22,7 @@ internal sealed record SignedReceipt(
 {
     private const long Largest = 8 << 20;
 
-    /// <summary>The id of the row for what a phone sends: the same for each try, and never one that the sender could choose.</summary>
+    /// <summary>Derives the row id for an upload from a phone. It is the same for each retry, and the sender cannot choose it.</summary>
     public static string RowId(string personId, string sentId) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{personId}:{sentId}")))[..32];
 

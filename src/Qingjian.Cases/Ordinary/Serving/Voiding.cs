@@ -1,6 +1,7 @@
 namespace Qingjian.Cases.Ordinary.Serving;
 
-/// <summary>作废: a paper that was not served can be served no more. Its number stays in the register with the reason, so the series keeps no gap.</summary>
+/// <summary>作废: voids an unserved paper so that it can no longer be served. Its number stays in the register with the reason, so the series has no
+/// gap.</summary>
 internal static class Voiding
 {
     public static async Task<Refusal?> Void(this CaseWork work, Paper paper, string reason)
@@ -10,7 +11,7 @@ internal static class Voiding
         return await Announcement.End(work, paper, work.Today, "文书作废");
     }
 
-    /// <summary>Voids the papers of these kinds that still wait for their service; those of the present act are not among them.</summary>
+    /// <summary>Voids the unserved papers of these kinds, except those issued by the current action.</summary>
     public static async Task<Refusal?> VoidUnserved(this CaseWork work, string reason, params string[] codes)
     {
         var papers = await work.Db.Set<Paper>().Where(paper => paper.OwnerId == work.Case.Id && codes.Contains(paper.Code)).ToListAsync(work.Cancellation);

@@ -2,7 +2,7 @@ using Qingjian.Platform.Documents.OfficialSeals.Seals;
 
 namespace Qingjian.Cases.Ordinary.Serving;
 
-/// <summary>What each of the seven ways of service needs (办法30 arts 59, 60; 处罚法 art 61, which sends on to the 民事诉讼法).</summary>
+/// <summary>The requirements of each of the seven methods of service (办法30 arts 59, 60; 处罚法 art 61, which refers to the 民事诉讼法).</summary>
 internal static class WaysOfService
 {
     private const string Ways = "《生态环境行政处罚办法》第五十九条、《行政处罚法》第六十一条";
@@ -114,7 +114,7 @@ internal static class WaysOfService
         },
     ];
 
-    /// <summary>Through what or whom the paper went; empty where it was handed over or left.</summary>
+    /// <summary>The channel or body through which the paper was served; empty if it was handed over or left.</summary>
     public static async Task<string> Through(CaseWork work, Paper paper, ServePaper.Request request) =>
         request.Method switch
         {

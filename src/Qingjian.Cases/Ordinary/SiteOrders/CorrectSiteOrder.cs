@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary.Papers;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
-/// <summary>A slip in what was recorded of the service: a new 送达回证 corrects the first, and the re-inspection is due anew.</summary>
+/// <summary>Corrects a mistake in the record of the service: a new 送达回证 corrects the first, and the re-inspection is due anew.</summary>
 [Issues("DOC36")]
 internal sealed class CorrectSiteOrder(MattersDb db, Rulebook book)
 {

@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
-/// <summary>并入案件 by hand: the case names the party differently, or came of another visit, such as the re-inspection.</summary>
+/// <summary>并入案件 by hand, for when the case names the party differently or arose from another visit, such as the re-inspection.</summary>
 internal sealed class JoinCase(MattersDb db) : EntityAction<SiteOrder, JoinCase.Request>
 {
     internal sealed record Request(
@@ -27,7 +27,8 @@ internal sealed class JoinCase(MattersDb db) : EntityAction<SiteOrder, JoinCase.
         return await work.RunAction<Case, TakeSiteOrder, SiteOrder>(caseFile, entity);
     }
 
-    // That of its own visit, or else those against its party. The party is stored encrypted, but a title begins with its name.
+    // The case of the order's own visit, or else the running cases against its party. The party is stored encrypted, so the search uses the title, which begins
+    // with its name.
     private async Task<List<Case>> Cases(SiteOrder order, CancellationToken ct) =>
         await db.CaseOf(order, ct) is { } own
             ? [own]

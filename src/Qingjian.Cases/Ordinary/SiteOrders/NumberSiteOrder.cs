@@ -5,12 +5,12 @@ using Qingjian.Platform.Documents.Papers.Numbers;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
-/// <summary>Gives a phone that is online the next number of the bureau's series for the order that it is making. Asking twice gives the same.</summary>
+/// <summary>Gives an online phone the next number in the bureau's series for the order being made. A repeated request returns the same number.</summary>
 internal sealed class NumberSiteOrder(MattersDb db, IAgencies agencies, NumberBook numbers)
 {
     private const int MaxOfVisit = 5;
 
-    /// <param name="NotebookId">Of the visit.</param>
+    /// <param name="NotebookId">The notebook of the visit.</param>
     /// <param name="Served">How many orders of this visit the phone has served before.</param>
     internal sealed record Request(string NotebookId, int Served);
 

@@ -5,19 +5,19 @@ using Qingjian.Platform.Documents.Papers.Numbers;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
-/// <summary>The sentences of an order to rectify that come from the law and the register. The phone keeps them, and adds only what happened on site.</summary>
+/// <summary>The sentences of an order to rectify that come from the law and the register. The phone stores them, and adds only what happened on site.</summary>
 internal sealed class OrderWording(MattersDb db, Rulebook book, Quotation quotation, IOfficers officers, IRuleConfirmations confirmations, NumberBook numbers)
 {
     /// <param name="Content">Null when the caller has it already.</param>
     internal sealed record Edition(string Digest, Content? Content);
 
     /// <param name="Power">The articles that allow every such order.</param>
-    /// <param name="RecheckDays">From the service to the last day of the re-inspection, and the same as papers say it.</param>
+    /// <param name="RecheckDays">The days from service to the last day for the re-inspection. Recheck is the same period as papers word it.</param>
     internal sealed record Content(IReadOnlyList<Issuer> Issuers, IReadOnlyList<Ground> Grounds, string Power, int RecheckDays, string Recheck);
 
     internal sealed record Issuer(string Name, string Prefix, string Address, string Phone, string Remedies)
     {
-        /// <summary>The 代字 of its series, whose numbers only the server gives.</summary>
+        /// <summary>The 代字 prefixes of the bureau's number series. Only the server assigns numbers in these series.</summary>
         public IReadOnlyList<string> Leads { get; init; } = [];
     }
 
@@ -65,7 +65,8 @@ internal sealed class OrderWording(MattersDb db, Rulebook book, Quotation quotat
         return TypedResults.Ok(new Edition(digest, digest == have ? null : content));
     }
 
-    /// <summary>Those that hold on a day. Left out is what another body orders, what names no duty, and what the legal desk has still to confirm.</summary>
+    /// <summary>Lists the grounds in force on a day, except those that another body orders, that name no duty, or that the legal office has still to
+    /// confirm.</summary>
     /// <param name="keys">Null for all.</param>
     public async Task<List<Ground>> Grounds(string division, DateOnly day, IReadOnlyList<string>? keys, CancellationToken ct)
     {
@@ -86,7 +87,7 @@ internal sealed class OrderWording(MattersDb db, Rulebook book, Quotation quotat
         static bool FromMemory(Cause row) => row.Trust.Word() == "memory";
     }
 
-    /// <summary>Key of the row of the catalogue on which an order rests first; null unless exactly one row of its day bears that name.</summary>
+    /// <summary>The key of the catalogue row of an order's first cause; null unless exactly one row valid on its day has that name.</summary>
     public static string? RowOf(SiteOrder order, Rulebook book)
     {
         var (day, name) = (BeijingTime.DayOf(order.MadeAt), order.Cause.Split('；')[0]);

@@ -3,8 +3,8 @@ using Qingjian.Cases.Ordinary.Papers;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
-/// <summary>An order that was made on a visit of a case becomes one of the case's own orders: decision, re-inspection, daily fine and file
-/// then know it.</summary>
+/// <summary>An order made on a visit of a case becomes one of the case's own orders, so that the decision, re-inspection, daily fine and case file include
+/// it.</summary>
 internal static class OrdersOfCase
 {
     /// <summary>The cases that can take an order: not those against a responsible person, nor daily fines.</summary>
@@ -19,16 +19,17 @@ internal static class OrdersOfCase
         return db.Running().Where(caseFile => citing.Contains(caseFile.Id)).OrderBy(caseFile => caseFile.CreatedAt).ThenBy(caseFile => caseFile.Id).FirstOrDefaultAsync(ct);
     }
 
-    /// <summary>Whether it joins without anybody being asked.</summary>
+    /// <summary>Whether the order joins the case automatically.</summary>
     public static bool Takes(this Case caseFile, SiteOrder order) => UserInput.NameKey(caseFile.Party.Name) == UserInput.NameKey(order.PartyName) && caseFile.HasRoomFor(order);
 
-    /// <summary>It comes before or after the rounds that the case has. Rounds that overlap would have their days fined twice.</summary>
+    /// <summary>Whether the order falls before or after the case's existing rounds of rectification. Overlapping rounds would fine the same days
+    /// twice.</summary>
     public static bool HasRoomFor(this Case caseFile, SiteOrder order) =>
         caseFile.Orders() is not [var first, ..]
         || (order.MadeAt < first.IssuedAt ? !(order.ReinspectedOn > BeijingTime.DayOf(first.IssuedAt)) : caseFile.Rectification!.ReinspectedOn <= order.ServedOn);
 
-    /// <summary>Takes those that wait on the visits of the case.</summary>
-    /// <param name="notebookId">Of a record that is sealed by this very commit.</param>
+    /// <summary>Adds to the case the orders from its visits that belong to no case yet.</summary>
+    /// <param name="notebookId">The notebook of a record that is being sealed in the same commit.</param>
     public static async Task<Refusal?> TakeSiteOrders(this CaseWork work, string? notebookId = null)
     {
         var caseFile = work.Case;
@@ -89,7 +90,7 @@ internal sealed class TakeSiteOrder(CaseServices services) : CaseAction<SiteOrde
     }
 }
 
-/// <summary>The order goes along with an act on its case.</summary>
+/// <summary>Updates the order together with an action on its case.</summary>
 internal sealed class FollowCase : EntityAction<SiteOrder, Case>
 {
     public override Task<Refusal?> Execute(SiteOrder entity, Case request, UnitOfWork work)

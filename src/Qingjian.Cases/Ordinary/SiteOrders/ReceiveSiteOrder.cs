@@ -6,8 +6,8 @@ using Qingjian.Platform.Documents.Papers.Numbers;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
-/// <summary>Takes in an order that the party already holds. So what is wrong with its law or its officers is no reason to refuse it: that is noted for the
-/// head who reviews it. Sending twice is harmless.</summary>
+/// <summary>Records an order that the party already holds. Faults in its legal basis or officers therefore cause no refusal, but are noted for the reviewing
+/// head. Sending it twice is harmless.</summary>
 [Issues("DOC15", "DOC36")]
 internal sealed class ReceiveSiteOrder(
     MattersDb db,
@@ -19,9 +19,9 @@ internal sealed class ReceiveSiteOrder(
     Rulebook book
 )
 {
-    /// <param name="Id">The same for each try.</param>
-    /// <param name="NotebookId">Of the visit.</param>
-    /// <param name="Keys">Of its grounds in the wording.</param>
+    /// <param name="Id">The phone's id for the order, the same for each retry.</param>
+    /// <param name="NotebookId">The notebook of the visit.</param>
+    /// <param name="Keys">The keys of the order's grounds in the downloaded wording.</param>
     /// <param name="Lines">The text as it was handed over, down to the contact lines.</param>
     internal sealed record Request(
         string Id,
@@ -40,7 +40,7 @@ internal sealed class ReceiveSiteOrder(
     /// <param name="Kind">text, heading or flush.</param>
     internal sealed record Line(string Kind, string Text);
 
-    /// <param name="officerId">On whose phone it was made.</param>
+    /// <param name="officerId">The officer on whose phone the order was made.</param>
     public async Task<Refusal?> Handle(Request request, string officerId, CancellationToken ct)
     {
         var visit = await db.Set<Notebook>().AsNoTracking().FirstOrDefaultAsync(each => each.Id == request.NotebookId && each.PersonId == officerId, ct);
@@ -127,7 +127,7 @@ internal sealed class ReceiveSiteOrder(
 
     private static bool Says(Request request, string words) => request.Lines.Any(line => line.Text.Contains(words, StringComparison.Ordinal));
 
-    // What the office follows up has to be what the party read.
+    // The party, demand and deadline that the office follows up must appear in the text that the party read.
     private static bool IsWhole(Request request) =>
         request is { Keys.Count: > 0 and <= 10, Lines.Count: <= 200, MadeAt.Year: >= 2000 and <= 2200, MendBy.Year: <= 2200 }
         && SignedReceipt.Filled(100, request.Number, request.PartyName)
@@ -160,7 +160,7 @@ internal sealed class ReceiveSiteOrder(
             doubts.Add("同一次检查已有一份责令改正决定；属于重作的，请撤销前一份。");
         return doubts.Count == 0 ? null : string.Concat(doubts);
 
-        // Of several acts, the sentence names one by its number.
+        // With several acts, the sentence names each act by its number, so the leading 上述 is not compared.
         bool Cited(OrderWording.Ground ground) =>
             ground.Paragraphs.Append(ground.Penalty).All(words => Says(request, words.StartsWith("上述", StringComparison.Ordinal) ? words[2..] : words));
     }

@@ -35,7 +35,7 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
         return null;
     }
 
-    // Within its term an order is defied only where it had something done at once.
+    // Before its deadline an order can be defied only if it demanded immediate action.
     private async Task<bool> AtOnce(SiteOrder order, CancellationToken ct) =>
         order.Demand.Contains("立即", StringComparison.Ordinal)
         || PaperContent
@@ -44,7 +44,7 @@ internal sealed class ReinspectSiteOrder(MattersDb db, FileStore files, Rulebook
             .Any(line => line.Text.Split("现责令") is [_, .., var ordered] && ordered.Contains("立即", StringComparison.Ordinal));
 }
 
-/// <summary>A re-inspection that was entered wrongly is taken back. The time line keeps it.</summary>
+/// <summary>Withdraws a re-inspection that was entered wrongly. It stays in the history.</summary>
 internal sealed class ReopenSiteOrder(Rulebook book) : EntityAction<SiteOrder, ReasonRequest>
 {
     public override Task<Refusal?> Execute(SiteOrder entity, ReasonRequest request, UnitOfWork work)

@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
-/// <summary>撤销: the party holds the order, so it is told by a paper.</summary>
+/// <summary>撤销: revokes an order. The party holds the order, so it is notified by a paper.</summary>
 [Issues("ORDER-REVOKE")]
 internal sealed class RevokeSiteOrder(MattersDb db) : EntityAction<SiteOrder, ReasonRequest>
 {
@@ -28,7 +28,7 @@ internal sealed class RevokeSiteOrder(MattersDb db) : EntityAction<SiteOrder, Re
     }
 }
 
-/// <summary>Nothing in a case rests on a revoked order any more.</summary>
+/// <summary>Removes a revoked order from its case, so that nothing there relies on it.</summary>
 internal sealed class DropSiteOrder(CaseServices services) : CaseAction<SiteOrder>(services)
 {
     protected override async Task<Refusal?> Execute(CaseWork work, SiteOrder request)

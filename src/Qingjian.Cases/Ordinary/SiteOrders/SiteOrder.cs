@@ -10,7 +10,7 @@ internal enum SiteOrderState
     [Label("拒不改正", Tone.Bad)]
     Defied,
 
-    /// <summary>Its case follows it up.</summary>
+    /// <summary>The order is followed up in its case.</summary>
     [Label("已并入案件", Tone.Blue)]
     InCase,
 
@@ -21,8 +21,8 @@ internal enum SiteOrderState
     Revoked,
 }
 
-/// <summary>现场责令改正 (办法30 art 9, 按日办法 art 8): an order to rectify that two officers made and served on a visit. It holds from its service; a head
-/// reads it afterwards.</summary>
+/// <summary>现场责令改正 (办法30 art 9, 按日办法 art 8): an order to rectify that two officers made and served on a visit. It takes effect on service; a head reviews it
+/// afterwards.</summary>
 internal sealed class SiteOrder : IStateful<SiteOrderState>, IHoldsFiles
 {
     /// <summary>Key of the time for the re-inspection in <c>law/deadlines</c>.</summary>
@@ -44,11 +44,11 @@ internal sealed class SiteOrder : IStateful<SiteOrderState>, IHoldsFiles
     public required string Cause { get; init; }
     public required string Demand { get; init; }
 
-    /// <summary>Last Beijing day; the day of the order itself for 立即改正.</summary>
+    /// <summary>The last Beijing day for rectifying; the day of the order itself for 立即改正.</summary>
     public DateOnly MendBy { get; init; }
     public DateTimeOffset MadeAt { get; init; }
 
-    /// <summary>As <see cref="NameList"/> keeps them.</summary>
+    /// <summary>The officers' ids, in the format of <see cref="NameList"/>.</summary>
     public required string OfficerIds { get; init; }
     public required string Officers { get; init; }
     public string PaperId { get; set; } = "";
@@ -82,7 +82,8 @@ internal sealed class SiteOrder : IStateful<SiteOrderState>, IHoldsFiles
     [SealedWith]
     public string? CaseId { get; set; }
 
-    /// <summary>The re-inspection is due from the service. After one within the term that could settle nothing, the same time runs from its end.</summary>
+    /// <summary>Sets the re-inspection deadline, counted from the service. After an inconclusive re-inspection within the order's term, it is counted from the
+    /// end of that term.</summary>
     public void SetDue(Rulebook book) =>
         DueAt = BeijingTime.EndOf((Finding is null && FindingNote is not null ? MendBy : ServedOn).AddDays(book.DeadlinesOn(ServedOn)?[Clock].Limit ?? 0));
 

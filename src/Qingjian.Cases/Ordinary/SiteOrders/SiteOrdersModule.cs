@@ -4,7 +4,7 @@ using static Qingjian.Cases.Ordinary.SiteOrders.SiteOrderState;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
-/// <summary>Orders to rectify that were made on site: their life, list and routes.</summary>
+/// <summary>Orders to rectify that were made on site: their state machine, list and routes.</summary>
 internal static class SiteOrdersModule
 {
     internal sealed record Row(

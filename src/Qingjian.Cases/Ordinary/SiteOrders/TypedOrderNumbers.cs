@@ -2,7 +2,7 @@ using Qingjian.Platform.Documents.Papers.Numbers;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
-/// <summary>The numbers of orders from phones that the server did not give, so that no series gives one of them again.</summary>
+/// <summary>Lists order numbers from phones that the server did not assign, so that no series assigns them again.</summary>
 internal sealed class TypedOrderNumbers(MattersDb db) : IEarlierNumbers
 {
     public async Task<IReadOnlyList<string>> Of(int year, CancellationToken ct)

@@ -3,8 +3,8 @@ using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Cases.Ordinary.SiteOrders;
 
-/// <summary>The problem of a visit follows the order that was served on it. This is a job because a phone sends record and order in either sequence.
-/// Where a visit has several problems or orders, nothing says which belong together, and a person decides.</summary>
+/// <summary>Updates the problem of a visit to match the order served on that visit. This is a job because a phone may send the record and the order in either
+/// sequence. If a visit has several problems or orders, they cannot be paired automatically, and a person decides.</summary>
 [Job("问题随现场责令改正更新")]
 internal sealed class UpdateOrderedProblems(MattersDb db, Workflow<Problem> workflow) : IRecurringJob
 {

@@ -4,7 +4,7 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.SubProcedures;
 
-/// <summary>What the page of any side track shows of its place in the case: its clocks, and its papers with their service.</summary>
+/// <summary>Reads what the page of any sub-procedure shows: its deadlines, and its papers with their service.</summary>
 internal static class ReadSubProcedure
 {
     internal sealed record TrackFile(long CaseVersion, IReadOnlyList<ClockLine> Clocks, IReadOnlyList<ReadCase.PaperView> Papers)

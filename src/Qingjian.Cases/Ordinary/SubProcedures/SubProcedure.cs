@@ -4,10 +4,11 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.SubProcedures;
 
-/// <summary>What runs beside a case with a life of its own: a seizure, a transfer, a suit. Its papers and clocks lie in the file of the case.</summary>
+/// <summary>A procedure that runs beside a case with its own state machine: a seizure, a transfer, a suit. Its papers and deadlines are in the file of the
+/// case.</summary>
 internal abstract class SubProcedure : IStateful, IOfEnterprise
 {
-    // How long an end stays in the inbox; the house's own setting.
+    // How long the end of a sub-procedure stays in the inbox; a default of this program.
     private static readonly TimeSpan Remembered = TimeSpan.FromDays(7);
 
     public string Id { get; init; } = NewId.Make();
@@ -25,7 +26,7 @@ internal abstract class SubProcedure : IStateful, IOfEnterprise
 
     public string? EnterpriseId { get; private set; }
 
-    /// <summary>Ids of the officers of the case, as <see cref="NameList"/> keeps them.</summary>
+    /// <summary>Ids of the officers of the case, in the format of <see cref="NameList"/>.</summary>
     public string Handlers { get; private set; } = "";
 
     public DateTimeOffset BegunAt { get; private set; }
@@ -41,40 +42,41 @@ internal abstract class SubProcedure : IStateful, IOfEnterprise
     /// <summary>What has to be done here before the case may be closed, e.g. 解除查封; null when nothing has.</summary>
     public virtual string? BeforeClosing() => null;
 
-    /// <summary>Why the case may not be decided so while this runs; null when it may.</summary>
+    /// <summary>Refuses the given decision if this running sub-procedure forbids it; otherwise null.</summary>
     /// <param name="penalty">What is to be imposed; null for a decision to impose nothing.</param>
     public virtual Refusal? BeforeDeciding(Penalty? penalty) => null;
 
     /// <summary>Why the case can never end in a fine any more; null while it can.</summary>
     public virtual Refusal? BarsFine() => null;
 
-    /// <summary>The title of a paper of its own: where the name of the kind says either-or, the one thing that this track is.</summary>
+    /// <summary>The title of one of the sub-procedure's papers: where the name of the kind says either-or, the alternative that applies to this
+    /// sub-procedure.</summary>
     public virtual string TitleOf(string kind) => kind;
 
-    /// <summary>What it has of its own for an item that somebody ticks, beside what the case has.</summary>
+    /// <summary>The sub-procedure's own material for checklist items, in addition to that of the case.</summary>
     public virtual IEnumerable<ItemMaterial> Shows(FileMaterial material) => [];
 
-    /// <summary>It begins beside this case.</summary>
+    /// <summary>Attaches the new sub-procedure to its case.</summary>
     public void Join(Case caseFile, DateTimeOffset at)
     {
         (CaseId, CaseNumber, PartyName, Division, EnterpriseId, BegunAt) = (caseFile.Id, caseFile.Number, caseFile.Party.Name, caseFile.Division, caseFile.EnterpriseId, at);
         HandledBy(caseFile);
     }
 
-    /// <summary>The case beside which it began is filed.</summary>
+    /// <summary>Copies the case number once the case is filed.</summary>
     public void Numbered(Case caseFile) => CaseNumber = caseFile.Number;
 
-    /// <summary>The name of the case's party was corrected.</summary>
+    /// <summary>Copies the party's name after it was corrected in the case.</summary>
     public void Renamed(Case caseFile) => PartyName = caseFile.Party.Name;
 
-    /// <summary>Whoever handles the case handles it.</summary>
+    /// <summary>Copies the case's investigators, who also handle the sub-procedure.</summary>
     public void HandledBy(Case caseFile) => Handlers = NameList.Of(caseFile.Investigators.Select(each => each.PersonId));
 
-    /// <summary>Keeps what its inbox lines tell of the last act and of its running clocks.</summary>
+    /// <summary>Stores the time of the last action and the earliest running deadline, for the inbox lines.</summary>
     public virtual void Acted(DateTimeOffset at, IEnumerable<DeadlineInstance> running) =>
         (ActedAt, DueAt) = (at, running.Where(clock => clock.Watched).Min(clock => clock.EndsAt));
 
-    /// <summary>A turn of the officers of the case.</summary>
+    /// <summary>An inbox entry for the officers of the case.</summary>
     protected InboxEntry ByOfficers(string step) =>
         new(step, ActedAt)
         {
@@ -84,10 +86,11 @@ internal abstract class SubProcedure : IStateful, IOfEnterprise
             EscalatesWhenDue = true,
         };
 
-    /// <summary>Somebody else has ended it, and the officers are to know for a while: in 退回 what they asked for in vain, else in 抄送.</summary>
+    /// <summary>A temporary inbox entry that informs the officers that somebody else ended the sub-procedure: in 退回 if their request was refused, otherwise in
+    /// 抄送.</summary>
     protected InboxEntry Tells(string what, InboxBox box) => ByOfficers(what) with { Box = box, Due = null, ShowsUntil = ActedAt + Remembered };
 
-    /// <summary>A turn of everybody with the duty who does not handle the case.</summary>
+    /// <summary>An inbox entry for everybody with the permission who does not handle the case.</summary>
     protected InboxEntry By(Permission permission, string step) =>
         new(step, ActedAt)
         {
@@ -100,7 +103,7 @@ internal abstract class SubProcedure : IStateful, IOfEnterprise
     private string[] Officers() => Handlers.Split('|', StringSplitOptions.RemoveEmptyEntries);
 }
 
-/// <summary>How a case names one of its side tracks.</summary>
+/// <summary>How a case refers to one of its sub-procedures.</summary>
 /// <param name="Type">Kind of the track, as in its steps.</param>
 /// <param name="Id">Its id.</param>
 internal sealed record TrackName(string Type, string Id);

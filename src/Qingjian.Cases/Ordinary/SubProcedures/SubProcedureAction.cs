@@ -2,20 +2,21 @@ using Qingjian.Cases.Ordinary.Officers;
 
 namespace Qingjian.Cases.Ordinary.SubProcedures;
 
-/// <summary>One act on a side track. It works with the papers, roles and evidence of the case; the papers and clocks that it makes are the track's.</summary>
+/// <summary>One action on a sub-procedure. It works with the papers, roles and evidence of the case; the papers and deadlines that it creates belong to the
+/// sub-procedure.</summary>
 internal abstract class SubProcedureAction<T, TRequest>(CaseServices services) : EntityAction<T, TRequest>
     where T : SubProcedure
 {
-    /// <summary>The role in which the caller stands on the case from now on; somebody in a role that excludes it may not.</summary>
+    /// <summary>The role that the action gives the caller on the case. A caller who holds an incompatible role is refused.</summary>
     protected virtual CaseRoleKind? Role => null;
 
-    /// <summary>Whether there is anything to do it to yet.</summary>
+    /// <summary>Whether the action applies to the sub-procedure yet.</summary>
     protected virtual Task<bool> IsOffered(T procedure, CaseWork work) => Task.FromResult(true);
 
-    /// <summary>Why it cannot be done now, whatever is asked.</summary>
+    /// <summary>Refuses if the action cannot be taken now, whatever the request contains.</summary>
     protected virtual Task<Refusal?> Guard(T procedure, CaseWork work) => Task.FromResult<Refusal?>(null);
 
-    /// <summary>Does it, or says why not.</summary>
+    /// <summary>Performs the action, or returns a refusal.</summary>
     protected abstract Task<Refusal?> Execute(T procedure, TRequest request, CaseWork work);
 
     public sealed override async Task<bool> IsOffered(T entity, UnitOfWork work) => await IsOffered(entity, await OnCase(entity, work));
@@ -51,7 +52,7 @@ internal abstract class SubProcedureAction<T, TRequest>(CaseServices services) :
         return null;
     }
 
-    // Whoever sees the track acts on it, though he may not see the case: the police do not.
+    // Loads the case without query filters: anyone who sees the sub-procedure may act on it even without seeing the case, as the police do.
     private async Task<CaseWork> OnCase(T procedure, UnitOfWork work) =>
         new(
             services,
@@ -63,7 +64,7 @@ internal abstract class SubProcedureAction<T, TRequest>(CaseServices services) :
         );
 }
 
-/// <summary>A paper of a side track was served.</summary>
+/// <summary>A paper of a sub-procedure was served.</summary>
 /// <param name="Paper">The paper.</param>
 /// <param name="On">Beijing day of receipt.</param>
 internal sealed record PaperServed(Paper Paper, DateOnly On);

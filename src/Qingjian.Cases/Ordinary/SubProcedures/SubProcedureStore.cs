@@ -1,12 +1,12 @@
 namespace Qingjian.Cases.Ordinary.SubProcedures;
 
-/// <summary>A kind of side track, as the case knows it.</summary>
-/// <param name="Type">Kind of the thing in trail and log.</param>
+/// <summary>A kind of sub-procedure, as the case knows it.</summary>
+/// <param name="Type">Entity type in the audit log and the evidence log.</param>
 /// <param name="Row">Its class.</param>
-/// <param name="Served">What the service of one of its papers does to it; null where nothing follows from that.</param>
+/// <param name="Served">Runs when one of the sub-procedure's papers is served; null if service has no effect.</param>
 internal sealed record TrackKind(string Type, Type Row, Func<CaseWork, SubProcedure, PaperServed, Task<Refusal?>>? Served);
 
-/// <summary>One side track on the page of its case.</summary>
+/// <summary>One sub-procedure on the page of its case.</summary>
 /// <param name="Id">Its id.</param>
 /// <param name="Kind">Chinese word for its kind.</param>
 /// <param name="Title">Number and party.</param>
@@ -17,10 +17,10 @@ internal sealed record TrackKind(string Type, Type Row, Func<CaseWork, SubProced
 /// <param name="BegunAt">When it began.</param>
 internal sealed record TrackLine(string Id, string Kind, string Title, string State, string Path, string? Step, DateTimeOffset? DueAt, DateTimeOffset BegunAt)
 {
-    /// <summary>The step is the reader's.</summary>
+    /// <summary>The step is for the reader to take.</summary>
     public bool Mine { get; init; }
 
-    /// <summary>As one reader sees it: a step of his own goes before those of others.</summary>
+    /// <summary>The line as one reader sees it: his own step takes precedence over those of others.</summary>
     public static TrackLine For(SubProcedure procedure, Caller reader, DateTimeOffset now) =>
         procedure.DescribeForInbox().Entries.FirstOrDefault(entry => entry.Box == InboxBox.Todo && entry.IsFor(reader, now)) is { } own
             ? Of(procedure) with
@@ -38,10 +38,10 @@ internal sealed record TrackLine(string Id, string Kind, string Title, string St
     }
 }
 
-/// <summary>Finds what runs beside a case.</summary>
+/// <summary>Finds the sub-procedures of cases.</summary>
 internal sealed class SubProcedureStore(MattersDb db, IEnumerable<TrackKind> kinds)
 {
-    /// <summary>Kind of a track in trail and log.</summary>
+    /// <summary>Entity type of a sub-procedure in the audit log and the evidence log.</summary>
     public string TypeOf(SubProcedure procedure) => kinds.Single(kind => kind.Row == procedure.GetType()).Type;
 
     /// <summary>The tracks of a case in the order in which they began.</summary>
@@ -54,7 +54,7 @@ internal sealed class SubProcedureStore(MattersDb db, IEnumerable<TrackKind> kin
         return procedures;
     }
 
-    /// <summary>One track; null where the caller may not see it, or it is of no kind of track.</summary>
+    /// <summary>Finds one track; null if the caller may not see it or the type is not a track type.</summary>
     public async Task<SubProcedure?> Find(TrackName name, CancellationToken ct) =>
         kinds.SingleOrDefault(kind => kind.Type == name.Type) is { } known ? (SubProcedure?)await db.FindAsync(known.Row, [name.Id], ct) : null;
 
@@ -67,7 +67,7 @@ internal sealed class SubProcedureStore(MattersDb db, IEnumerable<TrackKind> kin
         return null;
     }
 
-    /// <summary>The cases of those ids that name a track, whatever its kind and area.</summary>
+    /// <summary>The case ids of the tracks with the given ids, whatever their kind and area.</summary>
     public Task<List<string>> CasesOf(string[] ids, CancellationToken ct) =>
         OfAllKinds().Where(track => ids.Contains(track.Id)).Select(track => track.CaseId).ToListAsync(ct);
 
@@ -86,7 +86,7 @@ internal sealed class SubProcedureStore(MattersDb db, IEnumerable<TrackKind> kin
         return db.Database.SqlQueryRaw<OfCase>(all);
     }
 
-    /// <summary>Tells the track whose paper it is that it was served.</summary>
+    /// <summary>Notifies the track that owns a paper that the paper was served.</summary>
     public async Task<Refusal?> Served(CaseWork work, Paper paper, DateOnly on)
     {
         var name = new TrackName(paper.OwnerType, paper.OwnerId);

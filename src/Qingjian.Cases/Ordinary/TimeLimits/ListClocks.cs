@@ -3,7 +3,7 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.TimeLimits;
 
-/// <summary>Every clock that runs in the caller's area, of cases and of what runs beside them; the one that ends first stands first.</summary>
+/// <summary>Lists every running clock of cases and sub-procedures in the caller's area, the earliest deadline first.</summary>
 internal static class ListClocks
 {
     private const int NearDays = 7,
@@ -11,7 +11,7 @@ internal static class ListClocks
 
     /// <param name="Key">Only this limit.</param>
     /// <param name="Side">Only limits of <c>agency</c> (its powers included), <c>party</c> or <c>outside</c>.</param>
-    /// <param name="Mine">Only of what the caller has acted on or is waited for in.</param>
+    /// <param name="Mine">Only clocks of matters that the caller has acted on or that await the caller.</param>
     internal sealed record Filter(string? Key = null, string? Side = null, bool Mine = false);
 
     internal sealed record Row(

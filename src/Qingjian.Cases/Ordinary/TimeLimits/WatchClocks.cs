@@ -4,14 +4,15 @@ using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Cases.Ordinary.TimeLimits;
 
-/// <summary>Reminds a bureau of its own limits outside the house: once shortly before the unshifted last day (ruling U3), once when it is missed.</summary>
+/// <summary>Reminds a bureau of its own deadlines by messages outside the program: once shortly before the unshifted last day (ruling U3), once when the
+/// deadline is missed.</summary>
 [Job("办案期限提醒")]
 internal sealed class WatchClocks(MattersDb db, Clocks clocks) : IRecurringJob
 {
     public const string Near = "deadline.near",
         Missed = "deadline.missed";
 
-    // No run of holidays moves a last day further.
+    // The most days by which consecutive holidays can postpone a last day.
     private const int LongestShift = 14;
 
     public async Task Run(CancellationToken ct)

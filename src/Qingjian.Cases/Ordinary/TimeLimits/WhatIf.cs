@@ -3,7 +3,7 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Ordinary.TimeLimits;
 
-/// <summary>假如某日送达: what follows from an event on a day that is only supposed. Keeps nothing, and knows no case.</summary>
+/// <summary>假如某日送达: calculates the deadlines that would follow from an event on a hypothetical day. Stores nothing and involves no case.</summary>
 internal static class WhatIf
 {
     private const int MaxPausedDays = 3_650;
@@ -25,9 +25,9 @@ internal static class WhatIf
 
     /// <param name="Name">The limit.</param>
     /// <param name="Length">For example 5个工作日.</param>
-    /// <param name="DueOn">Its last day; null where the calendar does not reach.</param>
+    /// <param name="DueOn">Its last day; null if the calendar does not cover that day.</param>
     /// <param name="Provisional">It rests on a year without an official notice.</param>
-    /// <param name="Why">The working.</param>
+    /// <param name="Why">The steps of the calculation.</param>
     internal sealed record Answer(string Name, string Length, DateOnly? DueOn, bool Provisional, Why Why);
 
     public static void Map(RouteGroupBuilder clocks)

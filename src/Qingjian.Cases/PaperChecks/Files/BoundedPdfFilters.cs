@@ -15,7 +15,7 @@ internal sealed class BoundedPdfFilters : IFilter, IFilterProvider
     private long unpacked;
     private int streams;
 
-    /// <summary>The file went beyond the bound.</summary>
+    /// <summary>The file exceeded the limit.</summary>
     public bool Spent { get; private set; }
 
     public bool IsSupported => true;
@@ -34,7 +34,7 @@ internal sealed class BoundedPdfFilters : IFilter, IFilterProvider
         return new FlateFilter().Decode(input, streamDictionary, filterProvider, filterIndex);
     }
 
-    // LZW and run lengths cannot be measured beforehand, and no office program of this century packs text with them.
+    // The output of LZW and run-length filters cannot be measured beforehand, and no modern office program compresses text with them.
     private List<IFilter> Bounded(IEnumerable<IFilter> filters)
     {
         Demand(++streams <= MaxStreams);

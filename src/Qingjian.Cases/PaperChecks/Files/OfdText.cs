@@ -3,7 +3,7 @@ using System.Xml;
 
 namespace Qingjian.Cases.PaperChecks.Files;
 
-/// <summary>The text objects of an OFD (GB/T 33190, 7.4 to 7.7 and 11.2), read as a stream so that no tree is made of what somebody uploaded.</summary>
+/// <summary>Reads the text objects of an OFD (GB/T 33190, 7.4 to 7.7 and 11.2) as a stream, so that no XML tree is built from an upload.</summary>
 internal static class OfdText
 {
     private const long MaxUnpacked = 40L << 20;

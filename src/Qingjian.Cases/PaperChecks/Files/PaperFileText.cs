@@ -4,15 +4,15 @@ using Qingjian.Matters.Handbook.Loading;
 
 namespace Qingjian.Cases.PaperChecks.Files;
 
-/// <summary>Takes the text out of an uploaded paper, or says why that cannot be done. The content tells what a file is, not its name.</summary>
+/// <summary>Extracts the text of an uploaded paper, or refuses with the reason. The file type is detected from the content, not the name.</summary>
 internal static class PaperFileText
 {
-    /// <summary>Bytes of a file.</summary>
+    /// <summary>The largest accepted file size, in bytes.</summary>
     public const int Largest = 20 << 20;
 
     public const int MaxPages = 60;
 
-    // The stamp and the page numbers of a scan may be text, but no paper is as short as they are.
+    // A scan may contain its stamp and page numbers as text, but any real paper is longer than this.
     private const int FewestCharacters = 60;
     private const string Instead = "请上传办案系统导出的 Word、PDF 或者 OFD，或者把文字粘贴进来。";
 

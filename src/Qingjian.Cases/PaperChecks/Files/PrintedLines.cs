@@ -2,13 +2,13 @@ namespace Qingjian.Cases.PaperChecks.Files;
 
 /// <summary>Some characters on a printed page, in any one unit of length.</summary>
 /// <param name="Baseline">Counted downwards.</param>
-/// <param name="Size">Of the font.</param>
+/// <param name="Size">The font size.</param>
 internal readonly record struct PrintedWords(string Text, double Left, double Right, double Baseline, double Size);
 
-/// <summary>Makes paragraphs of what PDF and OFD have only as characters at positions.</summary>
+/// <summary>Builds paragraphs from the positioned characters that PDF and OFD files contain.</summary>
 internal static partial class PrintedLines
 {
-    /// <summary>More pieces than this are not one paper.</summary>
+    /// <summary>A file with more pieces of text than this cannot be a single paper.</summary>
     public const int MaxPieces = 120_000;
 
     [GeneratedRegex(@"^[—–\-－\s]*[0-9]{1,3}[—–\-－\s]*$|^第\s*[0-9]+\s*页|^共\s*[0-9]+\s*页|^[0-9]+\s*/\s*[0-9]+$")]
@@ -61,7 +61,7 @@ internal static partial class PrintedLines
     private static PrintedWords Joined(List<PrintedWords> row)
     {
         var (text, last) = (new StringBuilder(row[0].Text), row[0]);
-        // Bold type may be the same character printed again a hair to the side.
+        // Bold type may be the same character printed again with a tiny offset.
         foreach (var piece in row.Skip(1))
             if (piece.Text != last.Text || piece.Left - last.Left > piece.Size / 8)
             {

@@ -7,13 +7,13 @@ using Qingjian.Matters.Samples;
 
 namespace Qingjian.Cases.Quality.Checks;
 
-/// <summary>One thing that is looked at in a file; without findings it is in order.</summary>
+/// <summary>One point that is checked in a file; without findings it is in order.</summary>
 internal sealed record FileCheck(string Name, IReadOnlyList<FileFinding> Findings);
 
-/// <summary>完备度: what a file still lacks. A check that has nothing to look at is left out, and counts neither way.</summary>
+/// <summary>完备度: what a case file still lacks. A check that does not apply is left out of the percentage.</summary>
 internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
 {
-    /// <summary>Checks without a finding, of all; rounded down.</summary>
+    /// <summary>The percentage of checks without a finding, rounded down.</summary>
     public int Percent => 100 * Checks.Count(check => check.Findings.Count == 0) / Checks.Count;
 
     public static Completeness Of(WholeFile file)
@@ -35,7 +35,7 @@ internal sealed record Completeness(IReadOnlyList<FileCheck> Checks)
         return new([.. checks.Where(check => check.Applies).Select(check => new FileCheck(check.Name, [.. check.Findings]))]);
     }
 
-    // Those that make a decision void are listed among the fatal defects.
+    // Broken rules that make a decision void are listed among the fatal defects instead.
     private static IEnumerable<FileFinding> Unmet(WholeFile file) =>
         from each in file.Broken
         where each.Rule.Defect is null || !file.IsPenalised

@@ -6,16 +6,14 @@ using Qingjian.Matters.Samples;
 
 namespace Qingjian.Cases.Quality.Checks;
 
-/// <summary>A 重大问题 that a rule sees. A reviewer confirms it or says why it is none.</summary>
+/// <summary>A 重大问题 that a rule has detected. A reviewer confirms it or explains why it is not one.</summary>
 /// <param name="Ordinal">Its number in 评查细则, 1 to 25.</param>
 /// <param name="Sentence">What was seen, Chinese.</param>
 /// <param name="Path">Page where it shows.</param>
 internal sealed record DefectFound(int Ordinal, string Sentence, string Path);
 
-/// <summary>
-/// The fatal defects of 评查细则 that follow from the file itself. Papers are known by their code, so the rules hold for the case and for whatever runs
-/// beside it. What a step of the case demands comes from the rules of that step. Items 1, 4, 5, 7, 8, 11 and 13 need a reader.
-/// </summary>
+/// <summary>Detects the fatal defects of 评查细则 that follow from the case file itself. Papers are identified by their code, so the rules cover the case and its
+/// sub-procedures. The requirements of each step come from that step's rules. Items 1, 4, 5, 7, 8, 11 and 13 need a human reader.</summary>
 internal static class FatalDefects
 {
     private static readonly string[] Penalties = ["DOC25", "DOC28", "DOC34", "DOC35"];
@@ -56,14 +54,14 @@ internal static class FatalDefects
         where each.Rule.Defect is not null
         select new DefectFound(each.Rule.Defect!.Value, each.Sentence, PathOf(file.Case.Decision!.PaperId));
 
-    // What no step refuses, because only a reader can judge it.
+    // Gaps in the evidence, which no step refuses because only a reader can judge them.
     private static IEnumerable<DefectFound> Grounds(WholeFile file)
     {
         var it = file.Case;
         if (!file.IsPenalised)
             yield break;
         var punished = it.Punished(it.Decision!.Penalty);
-        // What was investigated elsewhere has its proof in the paper file.
+        // A case investigated outside this system has its evidence in the paper file.
         if (
             file.Evidence.Count > 0
             && it is { Daily: null, Report.PaperId: not Elsewhere.Id }
@@ -72,7 +70,7 @@ internal static class FatalDefects
             yield return new(6, $"{gaps}没有证据，也没有写明理由", file.PathTo("elements"));
     }
 
-    // A track that makes no notice of its own rests on that of the case.
+    // A track that issues no notice of its own relies on the case's notice.
     private static IEnumerable<DefectFound> Told(WholeFile file, Paper decision)
     {
         var notices = file.Papers.Where(paper => paper.Code.StartsWith("DOC18", StringComparison.Ordinal) && paper.IssuedAt <= decision.IssuedAt).ToList();

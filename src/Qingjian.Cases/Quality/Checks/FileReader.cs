@@ -80,7 +80,7 @@ internal sealed class FileReader(MattersDb db, IWeighing scales, Rulebook book, 
         return required;
     }
 
-    // Asked of the register as it stands now: a certificate may turn out afterwards not to have held.
+    // Checks against the current register, because a certificate may turn out afterwards to have been invalid.
     private async Task<List<FileFinding>> Uncertified(Case caseFile, List<Inspection> records, CancellationToken ct)
     {
         var asked = records
@@ -97,7 +97,7 @@ internal sealed class FileReader(MattersDb db, IWeighing scales, Rulebook book, 
 
         var found = new List<FileFinding>();
         foreach (var (person, when, what, path) in asked)
-            // Of somebody whom the caller may not see nothing is known.
+            // An officer whom the caller may not see cannot be checked, and gives no finding.
             if (!(await officers.MayEnforceAt(person, when, caseFile.Division, ct)).Try(out _, out var why) && why.Code != "officer-unknown")
                 found.Add(new($"{BeijingTime.InChinese(BeijingTime.DayOf(when))}{what}：{why.Message.Split('，')[0].TrimEnd('。')}", path));
         return found;

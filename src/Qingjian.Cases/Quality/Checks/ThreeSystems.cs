@@ -23,7 +23,7 @@ internal enum SystemStanding
 }
 
 /// <summary>One fact of the file on which the standing of a system rests.</summary>
-/// <param name="Standing">What it says.</param>
+/// <param name="Standing">The standing that this fact indicates.</param>
 /// <param name="Sentence">Chinese.</param>
 /// <param name="Path">Page where it shows.</param>
 internal sealed record SystemGround(SystemStanding Standing, string Sentence, string Path);
@@ -31,11 +31,11 @@ internal sealed record SystemGround(SystemStanding Standing, string Sentence, st
 /// <summary>One of 行政执法公示, 全过程记录 and 法制审核 in one case.</summary>
 internal sealed record SystemKept(string Name, IReadOnlyList<SystemGround> Grounds)
 {
-    /// <summary>That of its worst ground.</summary>
+    /// <summary>The standing of its worst ground.</summary>
     public SystemStanding Standing => Grounds.Max(ground => ground.Standing);
 }
 
-/// <summary>三项制度 as one case kept them.</summary>
+/// <summary>Assesses how one case complied with the 三项制度.</summary>
 internal static class ThreeSystems
 {
     public static IReadOnlyList<SystemKept> Of(WholeFile file) =>

@@ -6,7 +6,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Cases.Quality.Checks;
 
-/// <summary>Holds sealed records against their films and the tracks of their officers. Of a track nothing comes out but that it disagrees.</summary>
+/// <summary>Compares sealed records with their videos and the officers' location tracks. The only thing revealed about a track is that it disagrees.</summary>
 internal sealed class VisitReader(MattersDb db, RecordingLaw recordings, TrackLaw tracks, Fences fences, SecretBox box)
 {
     public async Task<List<VisitOnFile>> Of(IReadOnlyList<Inspection> records, CancellationToken ct)
@@ -29,7 +29,7 @@ internal sealed class VisitReader(MattersDb db, RecordingLaw recordings, TrackLa
         return visits;
     }
 
-    /// <summary>Whether points that are trusted lie in the time of the record, and none within the fence. No points say nothing.</summary>
+    /// <summary>Whether there are trusted track points during the record's time, but none within the fence. A track without points proves nothing.</summary>
     public static bool Absent(Inspection record, IEnumerable<TrackPoint> points, Fence fence, TrackRules rules) =>
         Presence.Of(record, points, fence, rules) == false;
 

@@ -8,15 +8,15 @@ using Qingjian.Matters.Samples;
 
 namespace Qingjian.Cases.Quality.Checks;
 
-/// <summary>A case with everything that lies in its file, side tracks included. The checks are pure functions over it.</summary>
+/// <summary>A case with everything in its file, sub-procedures included. The checks are pure functions over it.</summary>
 /// <param name="Case">The case.</param>
 /// <param name="Today">Beijing day of the reading.</param>
 internal sealed record WholeFile(Case Case, DateOnly Today)
 {
-    /// <summary>Without what was excluded.</summary>
+    /// <summary>The evidence, without excluded pieces.</summary>
     public IReadOnlyList<CaseEvidence> Evidence { get; init; } = [];
 
-    /// <summary>Those that were not cancelled, oldest first.</summary>
+    /// <summary>The papers that were not cancelled, oldest first.</summary>
     public IReadOnlyList<Paper> Papers { get; init; } = [];
     public IReadOnlyList<DeadlineInstance> Clocks { get; init; } = [];
     public IReadOnlyList<Step> Steps { get; init; } = [];
@@ -28,13 +28,13 @@ internal sealed record WholeFile(Case Case, DateOnly Today)
     public IReadOnlyList<Inspection> Drafts { get; init; } = [];
     public IReadOnlyList<FieldSample> Samples { get; init; } = [];
 
-    /// <summary>Who acted on a day on which he might not enforce.</summary>
+    /// <summary>Findings about officers who acted on a day when they were not authorised to enforce.</summary>
     public IReadOnlyList<FileFinding> Uncertified { get; init; } = [];
 
-    /// <summary>Steps that a corrected day of service has shown to be out of their time.</summary>
+    /// <summary>Steps that turned out to be too early or too late after a day of service was corrected.</summary>
     public IReadOnlyList<string> Untimely { get; init; } = [];
 
-    /// <summary>Last Beijing day to publish the decision; null without one, or while the calendar does not reach.</summary>
+    /// <summary>The last Beijing day to publish the decision; null without a decision, or if the calendar does not cover that day yet.</summary>
     public DateOnly? PublishBy { get; init; }
 
     /// <summary>Factors that the table of each assessment requires.</summary>
@@ -43,7 +43,7 @@ internal sealed record WholeFile(Case Case, DateOnly Today)
     /// <summary>What the cause has to prove, each with its evidence.</summary>
     public IReadOnlyList<ElementProof> Elements { get; init; } = [];
 
-    /// <summary>The rules of its steps that it breaks.</summary>
+    /// <summary>The rules of the case's steps that the file breaks.</summary>
     public IReadOnlyList<BrokenRule> Broken { get; init; } = [];
 
     /// <summary>The file of the case whose penalty decision is evidence here: the first fine behind a daily one.</summary>
@@ -63,10 +63,10 @@ internal sealed record WholeFile(Case Case, DateOnly Today)
                 Earlier = null,
             };
 
-    /// <summary>A penalty was decided here, so what it breaks is a fatal defect.</summary>
+    /// <summary>A penalty was decided in this system, so a broken rule can be a fatal defect.</summary>
     public bool IsPenalised => Case.Decision is { NoPenalty: false, PaperId: not Elsewhere.Id };
 
-    /// <summary>The papers of some codes, whoever's they are.</summary>
+    /// <summary>The papers with the given codes, whether of the case or of a sub-procedure.</summary>
     public IEnumerable<Paper> Issued(params string[] codes) => Papers.Where(paper => codes.Contains(paper.Code));
 
     /// <summary>The page of the case, at one of its sections.</summary>
@@ -75,7 +75,7 @@ internal sealed record WholeFile(Case Case, DateOnly Today)
 
 /// <summary>A sealed record with what film and track say of it.</summary>
 /// <param name="Record">The record.</param>
-/// <param name="Filming">Null for a visit from before films were asked for, of which there is none.</param>
+/// <param name="Filming">Null for a visit without video that predates the requirement to film.</param>
 /// <param name="Mismatches">Where films and record disagree, and nobody has explained it.</param>
 /// <param name="Absent">An officer's track has points in the time of the record, none of them at the site.</param>
 internal sealed record VisitOnFile(Inspection Record, FilmingState? Filming, IReadOnlyList<Mismatch> Mismatches, bool Absent)
@@ -85,5 +85,5 @@ internal sealed record VisitOnFile(Inspection Record, FilmingState? Filming, IRe
 
 /// <summary>Something that is wrong with a file.</summary>
 /// <param name="Sentence">Chinese.</param>
-/// <param name="Path">Page of the console where it is mended, or where it shows.</param>
+/// <param name="Path">The console page where the problem is fixed or shown.</param>
 internal sealed record FileFinding(string Sentence, string Path);

@@ -5,7 +5,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Cases.Quality.Scoring;
 
-/// <summary>抽取案卷 by the method of the random inspections, so that the same tool draws it again.</summary>
+/// <summary>抽取案卷: draws files by the method of the random inspections, so that the same tool can repeat the draw.</summary>
 internal sealed class DrawFiles(MattersDb db, FileReader reader, SecretBox secrets) : EntityAction<ReviewRound, DrawFiles.Request>
 {
     /// <param name="Version">Version the page was shown.</param>
@@ -25,7 +25,7 @@ internal sealed class DrawFiles(MattersDb db, FileReader reader, SecretBox secre
         var pool = await db.Set<ReviewPool>().AsNoTracking().SingleAsync(each => each.Id == entity.Id, work.Cancellation);
         foreach (var (place, pick) in pool.Draw(entity.Value, secrets).Index())
         {
-            // The list is sealed: what stands on it is drawn, whoever types the value.
+            // The list is sealed, so query filters are ignored: the result must not depend on who enters the value.
             var caseFile = await db.Set<Case>().IgnoreQueryFilters().AsNoTracking().SingleAsync(each => each.Id == pick.Id, work.Cancellation);
             List<string> owners = [.. caseFile.Owners(), await reader.EarlierId(caseFile.Id, work.Cancellation) ?? caseFile.Id];
             var acted = await db.Steps.Where(step => owners.Contains(step.ObjectId)).Select(step => step.PersonId).Distinct().ToListAsync(work.Cancellation);

@@ -46,7 +46,7 @@ internal sealed class FileReview : IStateful<FileReviewState>
     /// <summary>Null until it is scored, and again once an objection was upheld.</summary>
     public FileScoring? Scoring { get; private set; }
 
-    /// <summary>The score in hundredths, for the store to count with.</summary>
+    /// <summary>The score in hundredths, for calculations in the database.</summary>
     public int? Hundredths { get; private set; }
 
     /// <summary>Last instant to object to the scoring.</summary>
@@ -55,7 +55,7 @@ internal sealed class FileReview : IStateful<FileReviewState>
     /// <summary>Oldest first.</summary>
     public IReadOnlyList<ScoreObjection> Objections { get; set; } = [];
 
-    /// <summary>Takes a scoring, or with null gives it up.</summary>
+    /// <summary>Stores a scoring; null discards it.</summary>
     public void Score(FileScoring? scoring) =>
         (Scoring, Hundredths, ObjectBy) = (
             scoring,
@@ -63,7 +63,7 @@ internal sealed class FileReview : IStateful<FileReviewState>
             scoring is null ? null : BeijingTime.EndOf(BeijingTime.DayOf(scoring.At).AddDays(ObjectionDays))
         );
 
-    /// <summary>Why the caller may not judge this file, or null.</summary>
+    /// <summary>Refuses a caller who was involved in the case; otherwise null.</summary>
     public Refusal? Partial(Caller caller) =>
         caller.IsAmong(Involved) ? Refusal.OfCaller("review-own-case", "您参与过本案的办理，不能评查本案。请由其他人员评查。") : null;
 
@@ -91,11 +91,11 @@ internal sealed class FileReview : IStateful<FileReviewState>
         };
 }
 
-/// <summary>What a reviewer made of a file.</summary>
+/// <summary>A reviewer's scoring of a file.</summary>
 /// <param name="Marks">The items that were scored.</param>
 /// <param name="Deductions">Ordinals of the basic deductions.</param>
 /// <param name="Defects">Fatal defects, each with its reason.</param>
-/// <param name="Dismissed">What a rule saw and the reviewer holds to be none, each with its reason.</param>
+/// <param name="Dismissed">Defects that a rule detected and the reviewer rejected, each with its reason.</param>
 /// <param name="Score">0 with a fatal defect; two decimals.</param>
 /// <param name="Working">The formula with its numbers, Chinese.</param>
 /// <param name="ById">Reviewer.</param>
@@ -115,12 +115,12 @@ internal sealed record FileScoring(
 
 /// <param name="Item">Name of the item.</param>
 /// <param name="Points">Points given.</param>
-/// <param name="Waived">Standard points that the case gave no occasion for; they leave the standard.</param>
-/// <param name="Note">Why it is less than full; needed then.</param>
+/// <param name="Waived">Standard points that do not apply to this case; they are removed from the standard total.</param>
+/// <param name="Note">The reason for less than full marks; required in that case.</param>
 internal sealed record ItemMark(string Item, decimal Points, decimal Waived = 0, string Note = "");
 
 /// <param name="Ordinal">Number of the fatal defect, 1 to 25.</param>
-/// <param name="Reason">Why it is one, or none.</param>
+/// <param name="Reason">Why the defect is confirmed or dismissed.</param>
 internal sealed record DefectReason(int Ordinal, string Reason);
 
 /// <summary>异议 of the officers, with the scoring that it was against.</summary>

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Quality.Scoring;
 /// <summary>An item of a score sheet with what one file has for it.</summary>
 /// <param name="Item">The item.</param>
 /// <param name="Materials">What is to be read.</param>
-/// <param name="Present">False where the file lacks what the item cannot score without.</param>
+/// <param name="Present">False if the file lacks the material that the item needs in order to score.</param>
 internal sealed record ItemOnFile(SheetItem Item, IReadOnlyList<ItemMaterial> Materials, bool Present)
 {
     public static IReadOnlyList<ItemOnFile> Of(ScoreSheet sheet, WholeFile file) => [.. sheet.Items.Select(item => Of(item, file.WithEarlier()))];

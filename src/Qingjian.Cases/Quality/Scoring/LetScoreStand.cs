@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Quality.Scoring;
 
-/// <summary>异议期满: the house settles a scoring that nobody objected to.</summary>
+/// <summary>异议期满: the system settles a scoring that nobody objected to.</summary>
 internal sealed class LetScoreStand : EntityAction<FileReview, EmptyRequest>
 {
     public override Task<Refusal?> Execute(FileReview entity, EmptyRequest request, UnitOfWork work) =>

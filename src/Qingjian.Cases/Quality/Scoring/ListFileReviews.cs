@@ -63,7 +63,7 @@ internal static class ListFileReviews
 
     public static void Map(RouteGroupBuilder reviews) => Definition.Map<Filter>(reviews);
 
-    /// <summary>Those that the caller may see and that pass; the days are those of the draw.</summary>
+    /// <summary>The reviews that the caller may see and that match the query; its date range applies to the day of the draw.</summary>
     public static IQueryable<FileReview> Found(MattersDb db, ListQuery query, string? round) => Definition.Narrowed(Rows(db, query, round), query);
 
     private static IQueryable<FileReview> Rows(MattersDb db, ListQuery query, string? round) =>

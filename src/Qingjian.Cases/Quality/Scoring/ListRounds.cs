@@ -3,7 +3,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Cases.Quality.Scoring;
 
-/// <summary>The rounds of 案卷评查, and the text from which anybody draws one again.</summary>
+/// <summary>Lists the rounds of 案卷评查, and serves the text file with which anybody can repeat a draw.</summary>
 internal static class ListRounds
 {
     internal sealed record Row(
@@ -40,7 +40,7 @@ internal static class ListRounds
     public static void Map(RouteGroupBuilder rounds) =>
         rounds.MapGet("/{id}/file", Download).Requires(Permission.ReadCases).WithSummary("下载评查批次抽取的核验文件");
 
-    // The picks are those that lie before the reviewers, not what the method would give: that is what a reader compares them with.
+    // The file lists the cases that the reviewers really received, not recalculated ones, so that a reader can compare them with the method's result.
     private static async Task<Outcome<FileContentHttpResult>> Download(string id, MattersDb db, SecretBox secrets, CancellationToken ct)
     {
         if (await db.Set<ReviewRound>().AsNoTracking().SingleOrDefaultAsync(each => each.Id == id, ct) is not { Value: { } value } round)

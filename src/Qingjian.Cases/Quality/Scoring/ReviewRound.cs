@@ -57,10 +57,10 @@ internal sealed class ReviewRound : IStateful<ReviewRoundState>
         );
 }
 
-/// <summary>The list and the secret of a round; a row of its own, for the list is long.</summary>
+/// <summary>The list and the secret of a round, stored in a separate row because the list is long.</summary>
 internal sealed class ReviewPool
 {
-    /// <summary>That of the round.</summary>
+    /// <summary>The id of the round.</summary>
     public required string Id { get; init; }
 
     /// <summary>Text of a <see cref="DrawPool"/>.</summary>

@@ -2,7 +2,7 @@ using Qingjian.Cases.Quality.Checks;
 
 namespace Qingjian.Cases.Quality.Scoring;
 
-/// <summary>评分: somebody who had no part in the case scores its file. No defect that a rule sees can be passed over in silence.</summary>
+/// <summary>评分: somebody who had no part in the case scores its file. Every defect that a rule detects must be confirmed or dismissed.</summary>
 internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : EntityAction<FileReview, ScoreFile.Request>
 {
     private const int LongestText = 1000;
@@ -11,7 +11,7 @@ internal sealed class ScoreFile(FileReader reader, ScoringLaw law) : EntityActio
     /// <param name="Marks">One for each item that applies; may be none for a file with a fatal defect.</param>
     /// <param name="Deductions">Ordinals of the basic deductions.</param>
     /// <param name="Defects">Fatal defects.</param>
-    /// <param name="Dismissed">What a rule saw and is none.</param>
+    /// <param name="Dismissed">Defects that a rule detected and the reviewer rejects.</param>
     internal sealed record Request(
         long Version,
         IReadOnlyList<ItemMark> Marks,

@@ -7,7 +7,7 @@ namespace Qingjian.Cases.Quality.Scoring;
 internal static class ScoresByCounty
 {
     /// <param name="Name">Of the area.</param>
-    /// <param name="Mean">Of the files that have a score, noughts included; null where none has.</param>
+    /// <param name="Mean">The mean score of the scored files, zeros included; null if no file is scored.</param>
     /// <param name="Drawn">Files drawn.</param>
     /// <param name="Marked">Those with a score.</param>
     /// <param name="Fatal">Those with a fatal defect.</param>

@@ -73,7 +73,7 @@ internal sealed record ScoreSheet(DossierKind Kind, string Paper, IReadOnlyList<
 /// <param name="Absent">What follows when the file has nothing for it.</param>
 /// <param name="Papers">Codes of the papers that are scored.</param>
 /// <param name="Criteria">What the points are given for.</param>
-/// <param name="Holds">What else of the file is scored.</param>
+/// <param name="Holds">Other material of the file that is scored.</param>
 /// <param name="Repeated">The first of the papers belongs to another item.</param>
 /// <param name="Bonus">Adds to the points given, and not to the standard.</param>
 internal sealed record SheetItem(
@@ -91,13 +91,13 @@ internal sealed record ItemCriterion(string Text, decimal Worth);
 
 internal enum WhenAbsent
 {
-    /// <summary>It scores nought.</summary>
+    /// <summary>The item scores zero.</summary>
     Zero,
 
-    /// <summary>It leaves the standard.</summary>
+    /// <summary>The item is removed from the standard total.</summary>
     Skip,
 
-    /// <summary>The reviewer says whether the case needed it.</summary>
+    /// <summary>The reviewer decides whether the case needed the item.</summary>
     Either,
 }
 

@@ -3,7 +3,7 @@ using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Cases.Quality.Scoring;
 
-/// <summary>The acts on a round of 案卷评查 and on each file that it drew.</summary>
+/// <summary>The actions on a round of 案卷评查 and on each file that it drew.</summary>
 internal static class ScoringStateMachines
 {
     public static readonly StateMachine<ReviewRound, ReviewRoundState> Round = new StateMachine<ReviewRound, ReviewRoundState>("review-round", "评查批次")

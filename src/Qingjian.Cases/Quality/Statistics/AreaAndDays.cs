@@ -1,13 +1,13 @@
 namespace Qingjian.Cases.Quality.Statistics;
 
-/// <summary>What figures are asked for.</summary>
+/// <summary>The filter for statistics: area, period and source label.</summary>
 /// <param name="Division">Division code: only rows in it.</param>
 /// <param name="From">First Beijing day, inclusive.</param>
 /// <param name="To">Last Beijing day, inclusive.</param>
-/// <param name="Segment">Label of sources: only what belongs to one that bears it.</param>
+/// <param name="Segment">A source label: only rows of sources with this label.</param>
 internal sealed record AreaAndDays(string? Division = null, DateOnly? From = null, DateOnly? To = null, string? Segment = null)
 {
-    /// <summary>The same as a list is asked.</summary>
+    /// <summary>The same filter as a list query.</summary>
     public ListQuery Query() => new(Division: Division, From: From, To: To, Segment: Segment);
 
     /// <summary>Address of a list with these conditions and some of its own; those without a value are left out.</summary>
@@ -24,7 +24,8 @@ internal sealed record AreaAndDays(string? Division = null, DateOnly? From = nul
         return list + QueryString.Create(all.Where(part => !string.IsNullOrEmpty(part.Value)).Select(part => KeyValuePair.Create(part.Name, part.Value)));
     }
 
-    /// <summary>A row for the whole area, then one for each county. What the city holds itself is in the first alone: its code opens all counties.</summary>
+    /// <summary>A row for the whole area, then one for each county. The city's own rows count only in the first, because the city's code would select all
+    /// counties.</summary>
     public List<TRow> ByCounty<T, TRow>(
         IReadOnlyList<T> counts,
         Func<T, string> division,

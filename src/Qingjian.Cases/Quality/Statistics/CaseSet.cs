@@ -8,7 +8,7 @@ internal sealed class CaseSet(CountedCases cases) : IStoredDataset
     private static readonly DatasetModel Described = new("cases", "立案", "立案日期", Permission.ReadCases)
     {
         OfEnterprises = true,
-        // A table of decisions lacks the cases that were dropped, or decided after its last day.
+        // An imported table of decisions lacks the cases that were dropped, or decided after its last day.
         PartlyImported = true,
         OfOfficers = true,
         Dimensions = CountedCase.Dimensions,

@@ -32,7 +32,7 @@ internal enum TimedStep
     Whole,
 }
 
-/// <summary>How the fine that was decided lies to the one that the table of discretion suggested.</summary>
+/// <summary>How the decided fine compares with the fine that the discretion table suggested.</summary>
 internal enum FineDeviation
 {
     [Label("低一成以上")]
@@ -51,10 +51,10 @@ internal enum FineDeviation
     FarAbove,
 }
 
-/// <summary>What statistics count of one case: a narrow row that follows from the case, for the store to group by. Null is not known, or not yet.</summary>
+/// <summary>The statistics of one case: a narrow row derived from the case, for the database to group by. Null means unknown or not yet reached.</summary>
 internal sealed class CaseTally : IDivisionScoped
 {
-    /// <summary>That of the case.</summary>
+    /// <summary>The id of the case.</summary>
     [UnderSeal]
     public required string Id { get; init; }
     public required string Division { get; init; }
@@ -65,7 +65,7 @@ internal sealed class CaseTally : IDivisionScoped
     public string Number { get; private set; } = "";
     public DateOnly? FiledOn { get; private set; }
 
-    /// <summary>Day of the decision as it was first made, whenever it was changed.</summary>
+    /// <summary>The day of the original decision, even if it was changed later.</summary>
     public DateOnly? DecidedOn { get; private set; }
     public DateOnly? ClosedOn { get; private set; }
     public bool? FiledLate { get; private set; }
@@ -73,7 +73,7 @@ internal sealed class CaseTally : IDivisionScoped
     /// <summary>处罚依据 of a penalty.</summary>
     public string? Article { get; private set; }
 
-    /// <summary>The other ones of a penalty for several violations, as <see cref="NameList"/> keeps them.</summary>
+    /// <summary>The further articles of a penalty for several violations, in the format of <see cref="NameList"/>.</summary>
     public string FurtherArticles { get; private set; } = "";
     public Money? Suggested { get; private set; }
     public Money? Fine { get; private set; }
@@ -82,7 +82,7 @@ internal sealed class CaseTally : IDivisionScoped
     public int? DeviationPermille { get; private set; }
     public FineDeviation? Deviation { get; private set; }
 
-    /// <summary>Codes of the papers in the file of a closed case, as <see cref="NameList"/> keeps them.</summary>
+    /// <summary>Codes of the papers in the file of a closed case, in the format of <see cref="NameList"/>.</summary>
     public string Papers { get; private set; } = "";
     public int? FilingDays { get; private set; }
     public int? InvestigationDays { get; private set; }
@@ -96,10 +96,10 @@ internal sealed class CaseTally : IDivisionScoped
     /// <summary>The column that holds the days of a step.</summary>
     public static string ColumnOf(TimedStep step) => $"{step}Days";
 
-    /// <summary>Takes over how the case stands now.</summary>
+    /// <summary>Updates the tally from the current state of the case.</summary>
     /// <param name="caseFile">The case.</param>
     /// <param name="clocks">Its clocks of filing and decision, oldest first.</param>
-    /// <param name="papers">Codes of its papers and of those of its side tracks.</param>
+    /// <param name="papers">Codes of the papers of the case and of its sub-procedures.</param>
     public void Follow(Case caseFile, IReadOnlyList<DeadlineInstance> clocks, IEnumerable<string> papers)
     {
         (EnterpriseId, CaseVersion, Number) = (caseFile.EnterpriseId, caseFile.Version, caseFile.Number);
@@ -108,7 +108,7 @@ internal sealed class CaseTally : IDivisionScoped
         FiledLate = FiledOn is { } filed && clocks.LastOrDefault(clock => clock.Key == "case_filing")?.DueOn is { } last ? filed > last : null;
         var punished = caseFile.Punished(caseFile.Decision?.Penalty);
         var articles = caseFile.Decision is { NoPenalty: false } ? punished.Select(one => one.Law?.Chosen.PenaltyLaw).OfType<string>().Distinct().ToList() : [];
-        // What a table of past decisions says of the basis is free text.
+        // The legal basis in an imported table of past decisions is free text.
         if (articles.Count == 0 && caseFile is { ImportedOn: not null, Decision.NoPenalty: false })
             articles.Add("历史导入（未归类）");
         (Article, FurtherArticles) = (articles.FirstOrDefault(), NameList.Of(articles.Skip(1)));
@@ -153,6 +153,6 @@ internal sealed class CaseTally : IDivisionScoped
 
     private static DateOnly? DayOf(DateTimeOffset? at) => at is { } instant ? BeijingTime.DayOf(instant) : null;
 
-    // A step that was taken again after the next one has no length that could be told.
+    // A step that was repeated after the following step has no meaningful duration, so the result is null.
     private static int? Days(DateOnly? from, DateOnly? to) => to >= from ? to!.Value.DayNumber - from!.Value.DayNumber : null;
 }

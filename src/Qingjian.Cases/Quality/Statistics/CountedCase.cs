@@ -20,20 +20,20 @@ internal sealed record CountedCase(string Title, string Path, string Division, D
         Dimension.One<CountedCase>("state", "状态", row => Member.Word<CaseState>(row.State)),
     ];
 
-    /// <summary>This and the following come from its tally, and are unknown in the minutes before the first is made.</summary>
+    /// <summary>This and the following properties come from the case's tally, and are unknown in the minutes before the first tally is made.</summary>
     public bool? FiledLate { get; init; }
 
-    /// <summary>As <see cref="NameList"/> keeps them.</summary>
+    /// <summary>The penalty articles, in the format of <see cref="NameList"/>.</summary>
     public string Articles { get; init; } = "";
     public decimal? Fine { get; init; }
     public FineDeviation? Deviation { get; init; }
     public int? DeviationPermille { get; init; }
     public int? WholeDays { get; init; }
 
-    /// <summary>Its days exceed the time that the law gives before any extension.</summary>
+    /// <summary>The case took longer than the statutory limit before any extension.</summary>
     public bool? Lengthy { get; init; }
 
-    /// <summary>It was decided after the last day of its clock, extensions and pauses heeded.</summary>
+    /// <summary>The case was decided after its deadline, allowing for extensions and pauses.</summary>
     public bool? Late { get; init; }
 }
 

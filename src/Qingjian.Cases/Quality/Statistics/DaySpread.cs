@@ -1,16 +1,16 @@
 namespace Qingjian.Cases.Quality.Statistics;
 
-/// <summary>Whole numbers as the store counted them: each value with how often it occurs.</summary>
+/// <summary>A distribution of day counts as grouped by the database: each value with its frequency.</summary>
 internal sealed class DaySpread(IEnumerable<(int Days, int Cases)> counts)
 {
     private readonly List<(int Days, int Cases)> sorted = [.. counts.OrderBy(each => each.Days)];
 
     public int Cases => sorted.Sum(each => each.Cases);
 
-    /// <summary>The middle value, or the mean of the two in the middle; null of none.</summary>
+    /// <summary>The middle value, or the mean of the two middle values; null if there are none.</summary>
     public decimal? Median => (At((Cases + 1) / 2) + At(Cases / 2 + 1)) / 2m;
 
-    /// <summary>The least value that nine in ten do not exceed; null of none.</summary>
+    /// <summary>The 90th percentile: the least value that nine in ten do not exceed; null if there are none.</summary>
     public int? P90 => At((int)Math.Ceiling(Cases * 0.9m));
 
     private int? At(int rank)

@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Cases.Quality.Statistics;
 
-/// <summary>Fines for one violation, by where they lie in the range that the law leaves.</summary>
+/// <summary>Fines for a single violation, by their position in the statutory range.</summary>
 internal sealed class DiscretionSet(MattersDb db) : IStoredDataset
 {
     /// <param name="Place">Null where the law leaves no choice, or its range is not known.</param>

@@ -11,7 +11,7 @@ namespace Qingjian.Cases.Quality.Statistics;
 internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDataset
 {
     /// <param name="Imposed">This and the other amounts are fen.</param>
-    /// <param name="Owed">What had to be paid by today.</param>
+    /// <param name="Owed">The amount that was due by today.</param>
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, bool OnTheSpot, long Imposed, long Paid, long Owed)
         : HandledRow(Title, Path, Division, Day)
     {
@@ -28,7 +28,7 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDat
         public required IReadOnlyList<CaseRole> Roles { get; init; }
         public required Execution? Execution { get; init; }
 
-        /// <summary>Those of a penalty on the spot, as they are stored. Empty for a case, which keeps them in its execution.</summary>
+        /// <summary>The stored JSON of the payments of an on-the-spot penalty. Empty for a case, which stores its payments in its execution.</summary>
         public required string Payments { get; init; }
     }
 
@@ -87,7 +87,7 @@ internal sealed class FineSet(MattersDb db, IWorkplaces workplaces) : IStoredDat
             });
         return [.. await Of(cases), .. await Of(spots)];
 
-        // The line of a sealed case finds no account.
+        // The ledger line of a sealed case joins no account, so it is left out.
         Task<IReadOnlyList<CountedRow>> Of(IQueryable<Account> accounts) =>
             (
                 from line in lines

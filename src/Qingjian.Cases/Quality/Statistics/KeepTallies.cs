@@ -4,7 +4,7 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Cases.Quality.Statistics;
 
-/// <summary>Makes the tally of every case that has none or an older one: every few minutes, and at once when a case is decided or closed.</summary>
+/// <summary>Updates the tally of every case whose tally is missing or outdated: every few minutes, and at once when a case is decided or closed.</summary>
 [StoredName("Qingjian.Cases.Quality.KeepTallies", Title = "更新案件统计")]
 [Job("更新案件统计")]
 internal sealed class KeepTallies(MattersDb db, LiveSignals live) : QueuedJob("tally"), IHandle<CaseDecided>, IHandle<CaseClosed>

@@ -7,7 +7,7 @@ using Places = System.Collections.Generic.IReadOnlyDictionary<string, Qingjian.R
 
 namespace Qingjian.Cases.Quality.Statistics;
 
-/// <summary>Penalties of both procedures, and the five measures as <see cref="CountedKinds"/> counts them. A case with a seizure stands here twice.</summary>
+/// <summary>Penalties of both procedures, and the five measures as <see cref="CountedKinds"/> counts them. A case with a seizure appears twice.</summary>
 internal sealed class KindSet(MattersDb db, CountedKinds measures, IWorkplaces workplaces) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, Member Kind) : HandledRow(Title, Path, Division, Day)

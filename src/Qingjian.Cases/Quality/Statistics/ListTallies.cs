@@ -4,10 +4,10 @@ using Qingjian.Cases.Ordinary;
 namespace Qingjian.Cases.Quality.Statistics;
 
 /// <summary>Which cases a figure counts, besides area and days.</summary>
-/// <param name="Filed">The days are those of the filing; else of the decision.</param>
+/// <param name="Filed">The date range applies to the day of filing; otherwise to the day of the decision.</param>
 /// <param name="Late">Only those filed late, or only those filed in time.</param>
 /// <param name="Step">Only those that went through this step.</param>
-/// <param name="Deviation">Only those whose fine lies so to the suggested one.</param>
+/// <param name="Deviation">Only cases whose fine deviates from the suggested fine by this band.</param>
 /// <param name="Suggested">Only those with a suggested fine.</param>
 /// <param name="Article">Only penalties by this article.</param>
 internal sealed record TallyFilter(
@@ -19,7 +19,7 @@ internal sealed record TallyFilter(
     string? Article = null
 )
 {
-    /// <summary>The tallies that the caller may see and that pass.</summary>
+    /// <summary>The tallies that the caller may see and that match the filter.</summary>
     public IQueryable<CaseTally> Of(ListQuery query, MattersDb db)
     {
         var found = db.Set<CaseTally>().AsNoTracking().WhereContains(query, t => t.Number, t => t.Article, t => t.FurtherArticles).InDivision(query.Division);
@@ -46,8 +46,8 @@ internal static class ListTallies
 {
     /// <param name="Title">Null for a case that the caller may count and not open.</param>
     /// <param name="DeviationPercent">(fine - suggested) / suggested.</param>
-    /// <param name="Step">The one that was asked for; else from filing to decision.</param>
-    /// <param name="Days">Of that step.</param>
+    /// <param name="Step">The requested step; by default the whole span from filing to decision.</param>
+    /// <param name="Days">The days that the step took.</param>
     internal sealed record Row(
         string Id,
         string Number,

@@ -4,16 +4,16 @@ using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Cases.Quality.Statistics;
 
-/// <summary>案件质量: the figures of an area and some days. The store groups the tallies; no case is read.</summary>
+/// <summary>案件质量: the figures for an area and a period. The database groups the tallies; no case is read.</summary>
 internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions divisions)
 {
     /// <param name="Filing">By the day of filing: the whole area, then its counties.</param>
     /// <param name="Steps">Of the cases decided in these days.</param>
-    /// <param name="Articles">Those that penalties rested on, the commonest first.</param>
-    /// <param name="Unused">Those of the catalogue that held in these days, and on which none rested.</param>
-    /// <param name="Deviations">Fines by how they lie to the suggested one.</param>
-    /// <param name="Weighing">The same for the whole area, then by county.</param>
-    /// <param name="Undone">Decisions that fell in these days, by ground, the commonest first.</param>
+    /// <param name="Articles">The articles on which penalties were based, the commonest first.</param>
+    /// <param name="Unused">The catalogue's articles that were in force in the period but on which no penalty was based.</param>
+    /// <param name="Deviations">Fines by their deviation from the suggested fine.</param>
+    /// <param name="Weighing">The mean deviation for the whole area, then by county.</param>
+    /// <param name="Undone">Decisions that were undone in the period, by ground, the commonest first.</param>
     internal sealed record View(
         IReadOnlyList<FilingRow> Filing,
         IReadOnlyList<StepRow> Steps,
@@ -25,7 +25,7 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
     );
 
     /// <param name="Name">Of the area.</param>
-    /// <param name="Percent">In time, of those whose last day is known; null where there are none.</param>
+    /// <param name="Percent">The share filed in time, among cases whose deadline is known; null if there are none.</param>
     /// <param name="InTime">Filed in time.</param>
     /// <param name="Late">Filed late.</param>
     internal sealed record FilingRow(string Name, decimal? Percent, Figure InTime, Figure Late);
@@ -42,7 +42,7 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
 
     /// <param name="Name">Of the area.</param>
     /// <param name="MeanPercent">Mean of (fine - suggested) / suggested; null where no fine had a suggestion.</param>
-    /// <param name="Decisions">Fines that had one.</param>
+    /// <param name="Decisions">The fines that had a suggested amount.</param>
     internal sealed record WeighingRow(string Name, decimal? MeanPercent, Figure Decisions);
 
     private const string List = "/case-tallies";
@@ -124,7 +124,7 @@ internal sealed class QualityFigures(MattersDb db, Rulebook book, IDivisions div
         var catalogue = book.Causes(today)
             .All.SelectMany(cause => ArticlesOf(cause.Basis), (cause, article) => (Cause: cause, Article: article))
             .ToLookup(each => each.Article, each => each.Cause);
-        // Stored decisions cite as the catalogue of their time did.
+        // Stored decisions cite articles as the catalogue did when they were made.
         var ever = book.CausesEver()
             .SelectMany(entry => entry.Bases.SelectMany(ArticlesOf), (entry, article) => (entry.Code, Article: article))
             .ToLookup(each => each.Article, each => each.Code);

@@ -11,23 +11,23 @@ internal sealed class UndoneDecision : IDivisionScoped
     public required string CaseId { get; init; }
     public string? EnterpriseId { get; init; }
 
-    /// <summary>Of the decision.</summary>
+    /// <summary>The number of the decision.</summary>
     public required string Number { get; init; }
     public DateOnly UndoneOn { get; init; }
 
-    /// <summary>As <see cref="CaseDecisionUndone"/> tells them.</summary>
+    /// <summary>This and the following properties are copied from <see cref="CaseDecisionUndone"/>.</summary>
     public required string How { get; init; }
     public required string Body { get; init; }
     public required string Ground { get; init; }
 }
 
-/// <summary>Hears that a decision no longer stands, or stands again.</summary>
+/// <summary>Updates the statistics when a decision is undone or restored.</summary>
 [StoredName("Qingjian.Cases.Quality.CountUndone", Title = "统计被纠正的决定")]
 internal sealed class CountUndone(MattersDb db, LiveSignals live) : IHandle<CaseDecisionUndone>, IHandle<CaseDecisionRestored>
 {
     public async Task HandleEvent(CaseDecisionRestored message, CancellationToken ct)
     {
-        // This fails while the undoing has not been counted yet, and is then told again.
+        // This throws if the undoing has not been counted yet; the event is then delivered again.
         var counted = db.Set<UndoneDecision>().IgnoreQueryFilters().Where(row => row.CaseId == message.CaseId && row.Number == message.Number);
         db.Remove(await counted.OrderBy(row => row.Id).FirstAsync(row => row.UndoneOn == message.UndoneOn && row.How == message.How, ct));
         await db.Commit(new AuditRecord("case.tally", "case", "tallies", $"{message.Number}不再统计为被纠正的决定"), ct);

@@ -3,7 +3,8 @@ using Qingjian.Cases.Ordinary.Approving;
 
 namespace Qingjian.Cases.Transfers.Crime;
 
-/// <summary>批准先行决定 (ruling U9): the head, warned by the refused decision, says why the agency does not wait for the criminal result.</summary>
+/// <summary>批准先行决定 (ruling U9): after a decision was refused because of the transfer, the head records why the agency does not wait for the criminal
+/// result.</summary>
 internal sealed class AllowEarlyDecision(CaseServices services) : ByApprover<CrimeTransfer, Ticked>(services)
 {
     protected override Task<bool> IsOffered(CrimeTransfer procedure, CaseWork work) =>

@@ -2,7 +2,8 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Transfers.Crime;
 
-/// <summary>要求补正 (衔接办法 art 8): missing materials within the police's hours, with a time for the agency; further investigation at any time, without.</summary>
+/// <summary>要求补正 (衔接办法 art 8). A request for missing materials within the police's time limit starts a deadline for the agency. A later request counts as one
+/// for further investigation, without a deadline.</summary>
 internal sealed class AskToComplete(CaseServices services, FileStore files) : ReplyAction<CrimeTransfer, Replying>(services, files)
 {
     protected override async Task<Refusal?> Follow(CrimeTransfer procedure, Replying request, TransferReply reply, CaseWork work)

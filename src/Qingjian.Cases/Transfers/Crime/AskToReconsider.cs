@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Transfers.Crime;
 
-/// <summary>申请复议 of the police that did not file (衔接办法 art 11).</summary>
+/// <summary>申请复议: asks the police to reconsider their decision not to file (衔接办法 art 11).</summary>
 [Issues("CRIME-AGAIN")]
 internal sealed class AskToReconsider(CaseServices services) : SubProcedureAction<CrimeTransfer, ReasonRequest>(services)
 {

@@ -13,7 +13,7 @@ internal sealed record ChiefsWord(
     [FormField(ITicked.Label, Optional = true)] IReadOnlyList<ReviewItem>? Items = null
 ) : ITicked, IHasReason;
 
-/// <summary>The chief decides on the report (DOC44); either way his reasons are kept (移送规定 art 5).</summary>
+/// <summary>The chief decides on the report (DOC44); his reasons are recorded whether he approves or not (移送规定 art 5).</summary>
 [Issues("DOC44")]
 internal abstract class ChiefDecides(CaseServices services, IOfficers officers) : ByApprover<CrimeTransfer, ChiefsWord>(services)
 {
@@ -35,7 +35,7 @@ internal sealed class RefuseCrimeTransfer(CaseServices services, IOfficers offic
     protected override async Task<Refusal?> Guard(CrimeTransfer procedure, CaseWork work) =>
         await base.Guard(procedure, work) ?? (await TransferDemand.OpenOn(work))?.Forbids("不批准移送");
 
-    // His reason answers the hints that show now, and no later one.
+    // The chief's reason dismisses only the hints shown now, not later ones.
     protected override async Task<Refusal?> Execute(CrimeTransfer procedure, ChiefsWord request, CaseWork work)
     {
         var found = HintDismissal.Of((await hints.Of(work.Case, work.Cancellation)).Hints, request.Reason, work.Caller.Name, work.Today);

@@ -7,22 +7,22 @@ internal static class CrimeClocks
 {
     private const string Pause = "crime_transfer";
 
-    /// <summary>The time to decide the case stands still from a Beijing day on (办法30 art 54).</summary>
+    /// <summary>Pauses the case's decision deadline from the given Beijing day (办法30 art 54).</summary>
     public static async Task<Refusal?> HoldCase(this CaseWork work, DateOnly from) =>
         await work.Clocks.Pause(work.Case.Id, "decision", from, Pause, "移送涉嫌犯罪", work.Cancellation) ?? await work.Watch();
 
-    /// <summary>It runs on from the day on which the agency learned that it has the case again.</summary>
+    /// <summary>Resumes the decision deadline from the day on which the agency learned that the case was returned.</summary>
     public static async Task<Refusal?> ReleaseCase(this CaseWork work, DateOnly from) =>
         await work.Clocks.Resume(work.Case.Id, "decision", from, Pause, work.Cancellation) ?? await work.Watch();
 
-    /// <summary>The agency decided something today that belongs on the shared platform.</summary>
+    /// <summary>Starts the deadline to enter today's decision of the agency on the shared platform.</summary>
     public static Task OwesEntry(this CaseWork work, CrimeTransfer procedure)
     {
         procedure.ToEnter = true;
         return work.StartClock("crime_platform", work.Today);
     }
 
-    /// <summary>The police decided: what waited for that ends, and the time they took to tell it is kept.</summary>
+    /// <summary>Ends the clocks that waited for the police's decision, and records how long the police took to notify it.</summary>
     public static async Task PoliceDecided(this CaseWork work, TransferReply reply)
     {
         await work.EndClock("crime_supplement", "未要求补正", reply.On);

@@ -27,7 +27,7 @@ internal static class CrimePapers
             new SignatureLines(["", $"专案组：{procedure.Team}", PaperWords.Of(on)]),
         ];
 
-    /// <summary>涉嫌犯罪案件移送审批表 (DOC44), whether he approves or not.</summary>
+    /// <summary>涉嫌犯罪案件移送审批表 (DOC44), whether the chief approves or not.</summary>
     public static IReadOnlyList<Block> Approval(Case caseFile, CrimeTransfer procedure, string opinion, string chief, DateOnly on) =>
         [
             new Form([
@@ -96,7 +96,7 @@ internal static class CrimePapers
             ),
         ];
 
-    // A fine that was paid is set off against the court's (处罚法 art 35).
+    // A fine that was paid is set off against the court's fine (处罚法 art 35).
     private static IEnumerable<Block> Decided(Case caseFile) =>
         caseFile.Decision is { NoPenalty: false } decision
             ?

@@ -102,7 +102,8 @@ internal sealed class CrimeTransfer : Transfer, IStateful<CrimeState>
     /// <summary>A decision of the agency has still to be entered on the shared platform (衔接办法 art 34).</summary>
     public bool ToEnter { get; set; }
 
-    /// <summary>Last instant for that. It is kept apart, for the next step may be that of the police, who have their own time.</summary>
+    /// <summary>The last instant for the platform entry. It is stored separately, because the next step may be the police's, with a deadline of its
+    /// own.</summary>
     public DateTimeOffset? EnterBy { get; private set; }
 
     /// <summary>The head's reason for deciding before the criminal result (ruling U9); null while he gave none.</summary>
@@ -188,10 +189,10 @@ internal sealed class CrimeTransfer : Transfer, IStateful<CrimeState>
             .. CopyToProsecutor(),
         ];
 
-    // It is a head who ends the case after a conviction.
+    // Heads are also informed, because a head ends the case after a conviction.
     private static InboxEntry[] ToOfficersAndHeads(InboxEntry news) => [news, news with { Permission = Permission.DecideCases, People = [], Except = news.People }];
 
-    // He supervises the filing (衔接办法 arts 6, 15), so his copy lies before him until the next step is his own.
+    // The prosecutor supervises the filing (衔接办法 arts 6, 15), so a copy stays in his inbox until the next step is his own.
     private IEnumerable<InboxEntry> CopyToProsecutor() =>
         State is Delivered or Received or Supplementing or Declined or Reconsidering or Upheld or CrimeState.Ordered or Filed or Dropped
             ?

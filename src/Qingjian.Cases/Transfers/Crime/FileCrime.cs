@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Transfers.Crime;
 
-/// <summary>决定立案 (衔接办法 art 9): the goods follow.</summary>
+/// <summary>决定立案 (衔接办法 art 9): the police file the case, which starts the deadline to hand over the goods.</summary>
 internal sealed class FileCrime(CaseServices services, FileStore files) : ReplyAction<CrimeTransfer, Replying>(services, files)
 {
     public override Refusal? StateRefusal(CrimeTransfer entity) =>

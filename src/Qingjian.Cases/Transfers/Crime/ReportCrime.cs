@@ -3,7 +3,7 @@ using Qingjian.Cases.Ordinary.SubProcedures;
 
 namespace Qingjian.Cases.Transfers.Crime;
 
-/// <summary>The written report, from which the chief's time runs.</summary>
+/// <summary>Issues the written report, which starts the chief's deadline to decide.</summary>
 [Issues("CRIME-REPORT")]
 internal sealed class ReportCrime(CaseServices services) : SubProcedureAction<CrimeTransfer, EmptyRequest>(services)
 {

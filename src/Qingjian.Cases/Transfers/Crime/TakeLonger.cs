@@ -13,7 +13,7 @@ internal enum LongerReview
     Major = 2,
 }
 
-/// <summary>One of the longer times to decide takes the place of the short one (衔接办法 art 9).</summary>
+/// <summary>Replaces the police's short deadline to decide with one of the longer ones (衔接办法 art 9).</summary>
 internal sealed class TakeLonger(CaseServices services, FileStore files, Rulebook book) : ReplyAction<CrimeTransfer, TakeLonger.Request>(services, files)
 {
     internal sealed record Request(

@@ -24,7 +24,7 @@ internal sealed class TellCriminalResult(CaseServices services, FileStore files)
         if (request.Result is not (CriminalResult.Fined or CriminalResult.Guilty))
             procedure.State = CrimeState.Returned;
         work.Case.FinedByCourt |= request.Result == CriminalResult.Fined;
-        // From now on it lies before the heads, and what the officers were still to find out is asked no more.
+        // From now on the case waits for the heads, and the officers are no longer asked for further investigation.
         if (work.Case.EndsByTransfer())
             (work.Case.ActedAt, work.Case.SentBack) = (work.Now, false);
         work.AddHistory($"{work.Audit.Title}：{request.Result.InChinese()}");

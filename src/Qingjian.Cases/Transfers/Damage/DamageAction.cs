@@ -19,14 +19,14 @@ internal sealed record DamageNote(
     [FormField("材料", Optional = true)] IReadOnlyList<string>? FileIds
 ) : IDamageNote;
 
-/// <summary>An act that enters what happened, with its papers, into a claim.</summary>
+/// <summary>An action that enters what happened, with its papers, into a claim.</summary>
 internal abstract class DamageAction<TRequest>(CaseServices services, FileStore files, DamageStep step) : ByHandler<DamageClaim, TRequest>(services)
     where TRequest : IDamageNote
 {
-    /// <summary>The paper without which it is not entered; null where none is needed.</summary>
+    /// <summary>The name of the document that must be uploaded with the entry; null if none is needed.</summary>
     protected virtual string? Proof(DamageClaim claim) => null;
 
-    /// <summary>What follows from it.</summary>
+    /// <summary>Applies the entry's effects to the claim.</summary>
     protected virtual Task<Refusal?> Follow(DamageClaim claim, TRequest request, CaseWork work) => TransferGuards.Done;
 
     protected sealed override async Task<Refusal?> Execute(DamageClaim procedure, TRequest request, CaseWork work)

@@ -104,7 +104,7 @@ internal sealed class DamageClaim : SubProcedure, IStateful<DamageState>, IHolds
     [FormField("修复要求", MaxLength = 2000)]
     public string? Repair { get; set; }
 
-    /// <summary>Last Beijing day of agreement or judgment.</summary>
+    /// <summary>The last Beijing day to perform the agreement or judgment.</summary>
     public DateOnly? PerformBy { get; set; }
 
     /// <summary>Oldest first.</summary>
@@ -115,7 +115,7 @@ internal sealed class DamageClaim : SubProcedure, IStateful<DamageState>, IHolds
     /// <summary>Whether a court has confirmed or decided what is owed.</summary>
     public bool Enforceable() => Has(DamageStep.Confirmation) || Has(DamageStep.Judgment);
 
-    /// <summary>Yuan.</summary>
+    /// <summary>The amount still owed, in yuan.</summary>
     public Money Unpaid() => (Owed ?? Money.Zero).Beyond(Paid);
 
     public IEnumerable<string> Files() => Entries.SelectMany(entry => entry.Files).Select(file => file.Id);

@@ -15,7 +15,7 @@ internal sealed record DamageTerms(
 /// <summary>Agreement or judgment says what is owed, and by when.</summary>
 internal abstract class SettleDamage(CaseServices services, FileStore files, DamageStep step) : DamageAction<DamageTerms>(services, files, step)
 {
-    /// <summary>What it means that nothing is owed.</summary>
+    /// <summary>Handles terms under which nothing is owed.</summary>
     protected abstract Refusal? Nothing(DamageClaim claim);
 
     protected override Task<Refusal?> Follow(DamageClaim claim, DamageTerms request, CaseWork work)
@@ -42,7 +42,7 @@ internal sealed class AgreeOnDamage(CaseServices services, FileStore files) : Se
     protected override Refusal? Nothing(DamageClaim claim) => Refusal.OfField("nothing-agreed", "amount", "协议须载明赔偿金或者修复内容。");
 }
 
-/// <summary>The judgment that holds; one that grants nothing ends the claim.</summary>
+/// <summary>Records the final judgment; a judgment that awards nothing ends the claim.</summary>
 internal sealed class RecordJudgment(CaseServices services, FileStore files) : SettleDamage(services, files, DamageStep.Judgment)
 {
     protected override Refusal? Nothing(DamageClaim claim)

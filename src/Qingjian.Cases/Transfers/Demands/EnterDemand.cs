@@ -3,7 +3,7 @@ using Qingjian.Cases.Transfers.Crime;
 
 namespace Qingjian.Cases.Transfers.Demands;
 
-/// <summary>The opinion comes to the case, however far that has got: from the prosecutor himself, or entered by an officer from its paper.</summary>
+/// <summary>Adds a procuratorate's opinion to a case in any state. The prosecutor enters it himself, or an officer enters it from the paper.</summary>
 internal sealed class EnterDemand(CaseServices services) : CaseAction<EnterDemand.Request>(services)
 {
     internal sealed record Request(
@@ -16,7 +16,7 @@ internal sealed class EnterDemand(CaseServices services) : CaseAction<EnterDeman
         [FormField("检察意见书", Optional = true, Hint = ReplyHints.Files)] IReadOnlyList<string>? FileIds = null
     ) : IRequest;
 
-    // A penalty in the place of a transfer is found when the file is long closed.
+    // A penalty imposed instead of a transfer may be discovered long after the case file was closed.
     protected override bool AfterArchive => true;
 
     protected override Task<bool> IsOffered(CaseWork work) => Allowed(work);

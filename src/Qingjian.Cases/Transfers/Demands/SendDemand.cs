@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Transfers.Demands;
 
-/// <summary>提出检察意见. The prosecutor finds no cases, so he names one by its party and a number: a guess of either alone tells him nothing.</summary>
+/// <summary>提出检察意见. A prosecutor cannot search cases, so he identifies one by both its party and a number. Guessing only one of them reveals nothing.</summary>
 internal static class SendDemand
 {
     internal sealed record Request(

@@ -18,7 +18,7 @@ internal enum DemandState
     Withdrawn,
 }
 
-/// <summary>建议移送的检察意见 (衔接办法 art 14): the procuratorate holds a case to be a crime; the agency transfers it in time, and says that it has.</summary>
+/// <summary>建议移送的检察意见 (衔接办法 art 14): the procuratorate considers a case a crime; the agency must transfer it in time and report that it has.</summary>
 internal sealed class TransferDemand : Correspondence, IStateful<DemandState>
 {
     /// <summary>Key of its clock.</summary>
@@ -43,7 +43,7 @@ internal sealed class TransferDemand : Correspondence, IStateful<DemandState>
     public static async Task<TransferDemand?> OpenOn(CaseWork work) =>
         (await work.SubProcedures()).OfType<TransferDemand>().FirstOrDefault(demand => demand.State == DemandState.Open);
 
-    /// <summary>Refuses what would take the place of the transfer.</summary>
+    /// <summary>Builds the refusal for a step that would replace the demanded transfer.</summary>
     /// <param name="what">The step in words, e.g. 不批准移送.</param>
     public Refusal Forbids(string what) =>
         Refusal.Of("transfer-demanded", $"{Procuratorate}已提出建议移送的检察意见（{Number}），应当移送公安机关，不能{what}（{Article}）。");
@@ -54,7 +54,7 @@ internal sealed class TransferDemand : Correspondence, IStateful<DemandState>
     public override string? BeforeClosing() =>
         State is DemandState.Open or DemandState.Met ? $"按检察意见移送公安机关，并回复{Procuratorate}（{Article}）" : null;
 
-    // As beside a transfer, what is no fine need not wait (art 16).
+    // As during a transfer, a penalty without a fine need not wait (art 16).
     public override Refusal? BeforeDeciding(Penalty? penalty) =>
         State == DemandState.Open && penalty is not { Fine: null } ? Forbids("先决定罚款或者不予处罚") : null;
 

@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Transfers.Demands;
 
-/// <summary>The procuratorate takes its opinion back. The agency has no act of its own to set one aside.</summary>
+/// <summary>The procuratorate withdraws its opinion. The agency has no action of its own to set an opinion aside.</summary>
 internal sealed class WithdrawDemand(CaseServices services, FileStore files) : ReplyAction<TransferDemand, Replying>(services, files)
 {
     protected override async Task<Refusal?> Follow(TransferDemand procedure, Replying request, TransferReply reply, CaseWork work)

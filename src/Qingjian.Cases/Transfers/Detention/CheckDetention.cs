@@ -4,10 +4,11 @@ using Qingjian.Cases.Ordinary.NoticeStage;
 
 namespace Qingjian.Cases.Transfers.Detention;
 
-/// <summary>The opinion of the legal desk: for or against, which the head finds in the form of approval, or back to the officers.</summary>
+/// <summary>Records the legal office's opinion. An opinion for or against goes to the head on the approval form; otherwise the proposal is sent back to the
+/// officers.</summary>
 internal sealed class CheckDetention(CaseServices services) : ByApprover<DetentionTransfer, CheckDetention.Request>(services)
 {
-    /// <param name="Result">Null leaves it to the words of the opinion.</param>
+    /// <param name="Result">Null if only the text of the opinion states the result.</param>
     internal sealed record Request(
         long Version,
         [FormField("审核结果", Optional = true, Hint = "同意或者不同意的交负责人决定，退回补正的交还承办人")] DetentionFinding? Result,

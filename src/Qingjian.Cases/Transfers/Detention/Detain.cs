@@ -5,7 +5,7 @@ namespace Qingjian.Cases.Transfers.Detention;
 /// <summary>决定拘留, of which the agency gets a copy (拘留办法 art 14).</summary>
 internal sealed class Detain(CaseServices services, FileStore files) : ReplyAction<DetentionTransfer, Detain.Request>(services, files)
 {
-    // No article that leads here allows more.
+    // No article that leads to this transfer allows a longer detention.
     private const int MaxDays = 15;
 
     /// <param name="Text">Needed where no person is named.</param>

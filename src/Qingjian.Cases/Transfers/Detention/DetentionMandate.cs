@@ -7,7 +7,8 @@ using Qingjian.Cases.Transfers.Crime;
 
 namespace Qingjian.Cases.Transfers.Detention;
 
-/// <summary>The transfer is owed once the penalty is decided (办法30 art 17), unless it is a crime. One that the head refused has its reason.</summary>
+/// <summary>A transfer for detention is required once the penalty is decided (办法30 art 17), unless the act is a crime. A transfer that the head refused counts
+/// as explained.</summary>
 internal sealed class DetentionMandate(TransferLaw law, CaseLaw causes) : IMandate
 {
     public const string Step = "移送行政拘留";

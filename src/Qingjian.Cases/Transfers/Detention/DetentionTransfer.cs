@@ -52,7 +52,7 @@ internal enum DetentionFinding
 /// <param name="On">Beijing day.</param>
 internal sealed record DetentionOpinion(string Text, string By, DateOnly On)
 {
-    /// <summary>Null where the words alone tell it.</summary>
+    /// <summary>Null if only the text states the result.</summary>
     public DetentionFinding? Result { get; init; }
 
     public string Said() => Result is { } result ? $"{result.InChinese()}。{Text}" : Text;

@@ -6,7 +6,8 @@ using Qingjian.Cases.Transfers.Demands;
 
 namespace Qingjian.Cases.Transfers.Detention;
 
-/// <summary>提请移送行政拘留: on a ground of the law of the act's day, where it is no crime, as a rule after the decision (拘留办法 art 2).</summary>
+/// <summary>提请移送行政拘留: proposes the transfer on a ground of the law in force on the day of the act, if the act is no crime, and normally after the decision
+/// (拘留办法 art 2).</summary>
 internal sealed class ProposeDetention(CaseServices services, TransferLaw law, CaseLaw causes, ICrimeHints hints) : CaseAction<ProposeDetention.Request>(services)
 {
     /// <param name="Ground">Code of one of the case's grounds.</param>
@@ -18,7 +19,7 @@ internal sealed class ProposeDetention(CaseServices services, TransferLaw law, C
         [FormField("处罚决定前移送的理由", Optional = true, MaxLength = 500)] string? Early
     ) : IRequest;
 
-    /// <param name="Fits">The catalogue puts the cause of the case under it.</param>
+    /// <param name="Fits">The catalogue assigns the case's cause to this ground.</param>
     internal sealed record Choice(string Code, string Name, string Basis, string? Term, bool Fits);
 
     public static void Map(RouteGroupBuilder cases) =>

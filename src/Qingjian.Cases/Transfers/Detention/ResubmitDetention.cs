@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Transfers.Detention;
 
-/// <summary>What the legal desk sent back goes to it again.</summary>
+/// <summary>Resubmits a proposal that the legal office sent back.</summary>
 internal sealed class ResubmitDetention(CaseServices services) : ByHandler<DetentionTransfer, ResubmitDetention.Request>(services)
 {
     internal sealed record Request(long Version, [FormField<DetentionTransfer>] string Persons, [FormField("补正情况", MaxLength = 2000)] string Text) : IRequest;

@@ -45,7 +45,7 @@ internal enum HeavyMetal
     Cobalt,
 }
 
-/// <summary>What an officer knows beyond the file. Null is not known, which is not nought.</summary>
+/// <summary>Figures that an officer knows beyond the case file. Null means unknown, not zero.</summary>
 internal sealed record CrimeFigures
 {
     /// <summary>Hazardous waste that was discharged, dumped or disposed of unlawfully.</summary>
@@ -88,18 +88,18 @@ internal sealed record CrimeFigures
     public bool CheatingTools { get; init; }
 }
 
-/// <summary>Somebody found that hints point to no crime.</summary>
+/// <summary>A finding that the hints indicate no crime.</summary>
 /// <param name="Codes">The triggers that were reached then.</param>
 /// <param name="On">Beijing day.</param>
 internal sealed record HintDismissal(IReadOnlyList<string> Codes, string Reason, string ByName, DateOnly On)
 {
-    /// <summary>The triggers that were still to be found out then. One that is reached later is open again.</summary>
+    /// <summary>The triggers that were still unclear at the time. If one is reached later, its hint is open again.</summary>
     public IReadOnlyList<string> Unclear { get; init; } = [];
 
     /// <summary>The head who approved it; null while none has.</summary>
     public string? ApprovedByName { get; init; }
 
-    /// <summary>A finding on all hints that show.</summary>
+    /// <summary>Builds a dismissal that covers all current hints.</summary>
     public static HintDismissal Of(IReadOnlyList<CrimeHint> hints, string reason, string byName, DateOnly on) =>
         new([.. hints.Where(hint => hint.Reached).Select(hint => hint.Code)], reason.Trim(), byName, on)
         {
@@ -109,7 +109,7 @@ internal sealed record HintDismissal(IReadOnlyList<string> Codes, string Reason,
     public bool Covers(CrimeHint hint) => Codes.Contains(hint.Code) || (!hint.Reached && Unclear.Contains(hint.Code));
 }
 
-/// <summary>What was entered on a case about whether it is a crime. It changes only with an act on the case.</summary>
+/// <summary>What was entered on a case about whether it is a crime. It changes only with an action on the case.</summary>
 internal sealed class CrimeCheck
 {
     public required string CaseId { get; init; }

@@ -1,6 +1,6 @@
 namespace Qingjian.Cases.Transfers.Hints;
 
-/// <summary>What the file of a case knows by itself.</summary>
+/// <summary>The facts that the case file itself provides.</summary>
 /// <param name="ActDay">Beijing day on which the act ended.</param>
 /// <param name="Factor">Code of HJ 212 of the value behind the clue.</param>
 /// <param name="Penalised">Days of the party's other penalties.</param>
@@ -26,7 +26,7 @@ internal enum HintStanding
     [Label("达到“情节严重”", Tone.Bad)]
     Serious,
 
-    /// <summary>The cause points to it, and what would tell is not known.</summary>
+    /// <summary>The cause suggests the trigger, but the deciding fact is unknown.</summary>
     [Label("须查明", Tone.Near)]
     Unknown,
 
@@ -40,7 +40,7 @@ internal sealed record CrimeHint(string Code, string Name, string Clause, HintSt
     public bool Reached => Standing is HintStanding.Reached or HintStanding.Serious;
 }
 
-/// <summary>Holds facts and figures against the triggers of a crime. Pure. A trigger to which nothing points is left out.</summary>
+/// <summary>Compares facts and figures with the triggers of a crime, as a pure function. A trigger that nothing suggests is left out.</summary>
 internal static class CrimeHints
 {
     private sealed record Found(HintStanding Standing, string Working);
@@ -133,7 +133,7 @@ internal static class CrimeHints
         return Against(trigger, times, "次", $"{BeijingTime.InChinese(since)}以来本系统中有处罚{times}次（是否均因同类行为须核对）");
     }
 
-    // Either reaches it by itself; they are not added up.
+    // Gain or loss must reach the trigger by itself; they are not added up.
     private static Found? Yuan(CrimeTrigger trigger, CrimeFigures figures) =>
         figures.Gain is { Yuan: var gain } && !(figures.Loss > figures.Gain) ? Against(trigger, gain, "元", $"违法所得{Shown(gain)}元")
         : figures.Loss is { Yuan: var loss } ? Against(trigger, loss, "元", $"财产损失{Shown(loss)}元")
@@ -149,6 +149,6 @@ internal static class CrimeHints
 
     private static string Shown(decimal figure) => figure.ToString("0.######", CultureInfo.InvariantCulture);
 
-    // Cut, not rounded: what lies below a trigger never reads as the trigger itself.
+    // Truncates rather than rounds, so that a figure below a trigger is never shown as equal to it.
     private static string Cut(decimal times) => Shown(decimal.Round(times, 2, MidpointRounding.ToZero));
 }

@@ -4,8 +4,8 @@ namespace Qingjian.Cases.Transfers.Hints;
 /// <param name="Factors">The metal behind a code of HJ 212.</param>
 internal sealed record CrimeTriggers(IReadOnlyList<CrimeTrigger> Triggers, IReadOnlyDictionary<string, HeavyMetal> Factors);
 
-/// <param name="Least">From this figure on, itself included, in the unit of its measure.</param>
-/// <param name="Serious">The same for 情节严重.</param>
+/// <param name="Least">The inclusive threshold, in the unit of the trigger's measure.</param>
+/// <param name="Serious">The threshold for 情节严重.</param>
 /// <param name="Years">How far back penalties count.</param>
 /// <param name="Causes">V-codes that point to it.</param>
 internal sealed record CrimeTrigger(
@@ -26,7 +26,7 @@ internal sealed record CrimeTrigger(
     /// <summary>The article of the criminal law, as a paper cites it.</summary>
     public string Article { get; init; } = "《刑法》第三百三十八条";
 
-    /// <summary>Of tampering: a 重点排污单位 is a subject whatever the class of its permit.</summary>
+    /// <summary>For tampering: a 重点排污单位 can commit the crime whatever the class of its permit.</summary>
     public bool KeyUnits { get; init; }
 }
 

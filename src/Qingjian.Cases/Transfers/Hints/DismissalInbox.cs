@@ -4,7 +4,7 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Cases.Transfers.Hints;
 
-/// <summary>Puts each finding of no crime before the heads. No turn of the case, which does not know its hints.</summary>
+/// <summary>Shows each finding of no crime to the heads. Not an inbox entry of the case, which does not know its hints.</summary>
 internal sealed class DismissalInbox(MattersDb db, HintsOfCase hints) : IInboxSource
 {
     private const string Kind = "涉嫌犯罪提示";

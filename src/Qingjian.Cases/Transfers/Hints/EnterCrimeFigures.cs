@@ -2,7 +2,7 @@ using Qingjian.Cases.Ordinary;
 
 namespace Qingjian.Cases.Transfers.Hints;
 
-/// <summary>An officer enters what the file does not know in figures. Other figures are judged anew.</summary>
+/// <summary>An officer enters figures that the case file lacks. Changed figures cancel any dismissal, so the hints are judged again.</summary>
 internal sealed class EnterCrimeFigures(CaseServices services, HintsOfCase hints) : CaseAction<EnterCrimeFigures.Request>(services)
 {
     private const decimal Min = 0.000001m,

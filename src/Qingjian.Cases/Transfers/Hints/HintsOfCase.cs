@@ -7,7 +7,8 @@ namespace Qingjian.Cases.Transfers.Hints;
 /// <param name="Source">The document behind the triggers.</param>
 /// <param name="Figures">What an officer entered; null while nobody did.</param>
 /// <param name="Open">Codes of the triggers that are reached or still to be found out, without a transfer and without an approved reason.</param>
-/// <param name="Charge">What a transfer would rest on: the triggers that are reached, else those still to be found out. Null without either.</param>
+/// <param name="Charge">The charge on which a transfer would be based: from the triggers that are reached, or else those still unclear. Null without
+/// either.</param>
 internal sealed record CaseHints(
     string Source,
     IReadOnlyList<CrimeHint> Hints,
@@ -17,7 +18,7 @@ internal sealed record CaseHints(
     CrimeCharge? Charge
 )
 {
-    /// <summary>A reason is given for all that is open, and no head has answered yet.</summary>
+    /// <summary>A dismissal covers all open hints, and no head has answered it yet.</summary>
     public bool AwaitsApproval => Open.Count > 0 && Dismissal is { ApprovedByName: null } given && OpenHints().All(given.Covers);
 
     public IEnumerable<CrimeHint> OpenHints() => Hints.Where(hint => Open.Contains(hint.Code));
@@ -31,12 +32,12 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
 {
     private const string General = "cause";
 
-    /// <summary>Where a hint can be answered: in every state from which the case can still end.</summary>
+    /// <summary>The states in which a hint can be answered: every state from which the case can still end.</summary>
     public static readonly CaseState[] Answered = [CaseState.Filing, .. CaseStateMachine.Underway, CaseState.Terminated, CaseState.Transferred];
 
     private (string Id, CaseHints Hints)? known;
 
-    /// <summary>Worked out once in a request, for the page asks it for several of its buttons.</summary>
+    /// <summary>Calculates the hints of a case. The result is cached per request, because the page needs it for several buttons.</summary>
     public async Task<CaseHints> Of(Case caseFile, CancellationToken ct)
     {
         if (known is { } last && last.Id == caseFile.Id)
@@ -44,7 +45,7 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
         var check = await db.Set<CrimeCheck>().AsNoTracking().SingleOrDefaultAsync(each => each.CaseId == caseFile.Id, ct);
         var (rules, figures) = (law.Triggers(caseFile.ActTo), check?.Figures ?? new());
         var first = await Facts(caseFile, rules.Body, figures, ct);
-        // The measured value is that of the clue, and so of the first violation. Of each trigger the nearest approach counts.
+        // The measured value comes from the clue, and so belongs to the first violation. For each trigger, the result closest to reaching it counts.
         List<CrimeHint> hints =
         [
             .. caseFile
@@ -54,14 +55,15 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
                 .GroupBy(hint => hint.Code)
                 .Select(same => same.MaxBy(hint => (hint.Reached, hint.Standing == HintStanding.Unknown))!),
         ];
-        // A measured value that comes near no trigger has answered the question.
+        // The general hint is omitted if there is a measured value and it approaches no trigger.
         if (hints.Count == 0 && caseFile.Violations().FirstOrDefault(one => (one.Number > 1 || first.Factor is null) && causes.MayBeCrime(one)) is { } risky)
             hints.Add(new(General, risky.Named(), "", HintStanding.Unknown, "这类行为可能构成犯罪；涉及的物质、数量、违法所得和后果须查明"));
         var transfers = caseFile.Tracks.Exists(track => track.Type == CrimeTransfer.Type)
             ? await db.Set<CrimeTransfer>().AsNoTracking().Where(each => each.CaseId == caseFile.Id).ToListAsync(ct)
             : [];
         var approved = check?.Dismissal is { ApprovedByName: not null } given ? given : null;
-        // What nobody has looked into is open as well, or leaving the figures out would pass. The general remark on a cause names no trigger.
+        // Unclear hints count as open too; otherwise omitting the figures would pass the check. The general hint about a cause names no trigger and is never
+        // open.
         var open = hints
             .Where(hint => hint.Reached || (hint is { Standing: HintStanding.Unknown, Code: not General } && caseFile.Decision is null))
             .Where(hint => !transfers.Exists(transfer => transfer.Answers(hint)) && approved?.Covers(hint) != true)
@@ -101,7 +103,7 @@ internal sealed class HintsOfCase(MattersDb db, TransferLaw law, CaseLaw causes,
         return new(crime.Key.Charge, $"{crime.Key.Article}、{document.Split('（')[^1].TrimEnd('）')}{clauses}");
     }
 
-    /// <summary>The row of a case, to be changed.</summary>
+    /// <summary>Loads the case's check row for editing, or adds a new one.</summary>
     public async Task<CrimeCheck> Check(Case caseFile, CancellationToken ct) =>
         await db.Set<CrimeCheck>().SingleOrDefaultAsync(each => each.CaseId == caseFile.Id, ct) ?? db.Add(new CrimeCheck { CaseId = caseFile.Id }).Entity;
 

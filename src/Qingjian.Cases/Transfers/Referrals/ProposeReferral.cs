@@ -4,7 +4,7 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Cases.Transfers.Referrals;
 
-/// <summary>提请移送其他机关. Who got the case by a transfer passes it on only as the common superior says (办法30 art 16).</summary>
+/// <summary>提请移送其他机关. An agency that received the case by transfer may pass it on only as the common superior directs (办法30 art 16).</summary>
 internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : CaseAction<ProposeReferral.Request>(services)
 {
     internal sealed record Request(
@@ -74,7 +74,8 @@ internal sealed class ProposeReferral(CaseServices services, CaseLaw law) : Case
         return null;
     }
 
-    // The ordered referral that it is; empty for none. After the decision, a government as the recipient tells.
+    // The step of the legally ordered referral that this request fulfils; empty for none. After the decision, it is inferred when the recipient is a
+    // government.
     private async Task<string> StepOf(CaseWork work, Request request)
     {
         var (government, owed) = (Referral.IsGovernment(request.Recipient.Trim()), await Owed(work));

@@ -33,7 +33,7 @@ internal sealed class Referral : Transfer, IStateful<ReferralState>
 
     public ReferralState State { get; set; }
 
-    /// <summary>Why it belongs there.</summary>
+    /// <summary>Why the other authority has jurisdiction.</summary>
     [FormField("由对方管辖的理由和依据", MaxLength = 2000)]
     public required string Why { get; init; }
 
@@ -44,7 +44,7 @@ internal sealed class Referral : Transfer, IStateful<ReferralState>
     [FormField("上级指定管辖的文号", MaxLength = 60, Optional = true)]
     public string? Designation { get; init; }
 
-    /// <summary>The step that an article orders and that it takes; null where the case itself is handed over.</summary>
+    /// <summary>The legally ordered step that this referral carries out; null if the case itself is handed over.</summary>
     public string? Step { get; init; }
 
     /// <summary>Whether a name is that of a people's government, or of the committee that stands for one in a development zone.</summary>

@@ -21,7 +21,8 @@ internal sealed class ReferralMandate(CaseLaw law) : IMandate
             Later = caseFile.Decision is null,
         };
 
-    /// <summary>What no referral to its body has met. One that the head refused has its reason; one that came back has to go out again.</summary>
+    /// <summary>The ordered referrals that no referral has fulfilled yet. One that the head refused counts as explained; one that was returned must be sent
+    /// again.</summary>
     public static IEnumerable<OwedReferral> Owed(CaseLaw law, Case caseFile, Penalty? penalty, IReadOnlyList<SubProcedure> procedures, DateOnly today)
     {
         if (penalty is null || caseFile.Daily is not null || caseFile.Decision is { NoPenalty: true })

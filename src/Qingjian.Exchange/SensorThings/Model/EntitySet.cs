@@ -1,6 +1,6 @@
 namespace Qingjian.Exchange.SensorThings.Model;
 
-/// <summary>What kind of value something has, as far as it is known before any row is read.</summary>
+/// <summary>The type of a value, as far as it is known before any row is read.</summary>
 internal enum Sort
 {
     Any,
@@ -11,20 +11,20 @@ internal enum Sort
     Span,
     Shape,
 
-    /// <summary>An optional property of the standard that the house does not work out.</summary>
+    /// <summary>An optional property of the standard that this program does not compute.</summary>
     Absent,
 }
 
 internal sealed record Property(string Name, Sort Sort, Func<object, object?> Of);
 
-/// <summary>A navigation property. One to observations leads to their streams: the observations themselves are read when they are needed.</summary>
+/// <summary>A navigation property. A link to observations yields their streams; the observations themselves are read on demand.</summary>
 internal sealed record Link(string Name, string TargetName, bool Many, Func<object, Network, IEnumerable<object>> Follow)
 {
     public EntitySet Target => field ??= Sensing.Find(TargetName)!;
 }
 
 /// <summary>One of the eight sets of the standard.</summary>
-/// <param name="all">Its entities; of observations, their streams.</param>
+/// <param name="all">Lists the set's entities; for observations, their streams.</param>
 internal abstract class EntitySet(string name, Func<Network, IEnumerable<object>> all)
 {
     public string Name => name;
@@ -41,7 +41,7 @@ internal abstract class EntitySet(string name, Func<Network, IEnumerable<object>
     public Link? LinkCalled(string called) => Links.Find(link => link.Name == called);
 }
 
-/// <summary>The same while it is declared, with the type that stands for its entities.</summary>
+/// <summary>A typed builder for declaring an entity set, where T represents its entities.</summary>
 internal sealed class EntitySet<T> : EntitySet
 {
     public EntitySet(string name, Func<Network, IEnumerable<object>> all, Func<T, string> id)

@@ -8,7 +8,7 @@ internal sealed record Datastream(Place Place, PlaceFactor Factor, Cadence Caden
     public string Id { get; } = $"{Place.Id}.{Factor.Code}.{new Word<Cadence>(Cadence)}";
 }
 
-/// <param name="Measured">Null stands for any observation of the stream: a filter is tried on that before a store is asked.</param>
+/// <param name="Measured">Null stands for any observation of the stream; a filter is tested on this placeholder before a store is read.</param>
 internal sealed record Observation(Datastream Stream, Measurement? Measured)
 {
     private const string Clock = "yyyyMMddHHmmssFFF";
@@ -17,7 +17,7 @@ internal sealed record Observation(Datastream Stream, Measurement? Measured)
 
     public string Id => $"{Stream.Id}.{At.ToString(Clock, CultureInfo.InvariantCulture)}";
 
-    /// <summary>What an id says; null where it is none.</summary>
+    /// <summary>Parses an observation id into its stream and time; null if it is not a valid id.</summary>
     public static (string Stream, DateTimeOffset At)? Parse(string id) =>
         id.LastIndexOf('.') is > 0 and var dot
         && DateTime.TryParseExact(id[(dot + 1)..], Clock, CultureInfo.InvariantCulture, DateTimeStyles.None, out var clock)

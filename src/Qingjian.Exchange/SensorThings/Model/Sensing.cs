@@ -5,7 +5,8 @@ using Fields = System.Collections.Generic.Dictionary<string, object?>;
 
 namespace Qingjian.Exchange.SensorThings.Model;
 
-/// <summary>The sensing entities of OGC 18-088 in the house's terms. A place is at once Thing, Location, Sensor and FeatureOfInterest, under one id.</summary>
+/// <summary>The sensing entities of OGC 18-088 in this program's terms. A place is at once Thing, Location, Sensor and FeatureOfInterest, under one
+/// id.</summary>
 internal static class Sensing
 {
     public const string PhenomenonTime = "phenomenonTime";
@@ -113,7 +114,7 @@ internal static class Sensing
 
     private static Place[] Located(Place place) => place is { Longitude: not null, Latitude: not null } ? [place] : [];
 
-    // No earlier positions are kept. An outlet has its present one since its first logger; of a site no such day is known.
+    // No earlier positions are stored. An outlet's present position dates from its first logger; for a site no such day is known.
     private static IEnumerable<OutletPlace> Dated(Place place) => Located(place).OfType<OutletPlace>();
 
     private static string KindOf(Place place) =>

@@ -3,10 +3,10 @@ using Qingjian.Exchange.Series;
 
 namespace Qingjian.Exchange.SensorThings.Model;
 
-/// <summary>What properties and terms come to: text, decimal, truth, instant, stretch, span, geometry, named parts, or null.</summary>
+/// <summary>The values of properties and terms: text, decimal, boolean, instant, stretch, span, geometry, named parts, or null.</summary>
 internal static class Values
 {
-    /// <summary>Depends on an entity that has not been looked at yet.</summary>
+    /// <summary>Marks a value that depends on an entity that has not been examined yet.</summary>
     public static readonly object Unknown = new();
 
     public static Sort SortOf(object? value) =>
@@ -21,7 +21,7 @@ internal static class Values
             _ => Sort.Any,
         };
 
-    /// <summary>As JSON has it.</summary>
+    /// <summary>Converts a value to its JSON representation.</summary>
     public static object? Written(object? value) =>
         value switch
         {
@@ -34,10 +34,10 @@ internal static class Values
     /// <summary>The named parts of a value; null for one that has none.</summary>
     public static Dictionary<string, object?>? PartsOf(object? value) => Written(value) as Dictionary<string, object?>;
 
-    /// <summary>A stretch counts by its beginning, all else as it is.</summary>
+    /// <summary>Reduces a stretch to its start; any other value is unchanged.</summary>
     public static object? Plain(object? value) => value is Stretch stretch ? stretch.From : value;
 
-    /// <summary>Below, at or above nought; null where the two cannot be compared.</summary>
+    /// <summary>Returns a negative, zero or positive number; null if the two cannot be compared.</summary>
     public static int? Compare(object? left, object? right) =>
         (Plain(left), Plain(right)) switch
         {

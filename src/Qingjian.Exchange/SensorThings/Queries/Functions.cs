@@ -3,7 +3,7 @@ using Qingjian.Exchange.SensorThings.Model;
 
 namespace Qingjian.Exchange.SensorThings.Queries;
 
-/// <summary>The built-in query functions. Of a missing value, or one of another sort, each gives null.</summary>
+/// <summary>The built-in query functions. Each returns null for a missing value or a value of the wrong type.</summary>
 internal static class Functions
 {
     private sealed record Function(string Name, Sort Gives, Sort[] Takes, Func<object[], object?> Work);
@@ -14,7 +14,7 @@ internal static class Functions
         OfTexts("contains", Sort.Truth, (text, part) => text.Contains(part, StringComparison.Ordinal)),
         OfTexts("startswith", Sort.Truth, (text, part) => text.StartsWith(part, StringComparison.Ordinal)),
         OfTexts("endswith", Sort.Truth, (text, part) => text.EndsWith(part, StringComparison.Ordinal)),
-        // The standard's example counts from one here, and from nought in substring.
+        // The standard's example counts from one here, but from zero in substring.
         OfTexts("indexof", Sort.Number, (text, part) => text.IndexOf(part, StringComparison.Ordinal) is >= 0 and var at ? at + 1m : -1m),
         OfTexts("concat", Sort.Text, (text, more) => text + more),
         Of<string>("length", Sort.Text, Sort.Number, text => (decimal)text.Length),

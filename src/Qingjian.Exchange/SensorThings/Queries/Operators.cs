@@ -7,7 +7,7 @@ namespace Qingjian.Exchange.SensorThings.Queries;
 /// <summary>The built-in filter operations.</summary>
 internal static class Operators
 {
-    /// <summary>Those that bind least come first.</summary>
+    /// <summary>The operators by precedence, lowest first.</summary>
     public static readonly string[][] Levels =
     [
         ["or"],

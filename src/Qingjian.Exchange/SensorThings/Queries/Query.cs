@@ -15,8 +15,8 @@ internal sealed class Query
     private readonly DateTimeOffset now;
     private readonly int depth;
 
-    /// <param name="many">It is asked of a collection.</param>
-    /// <param name="options">As they were written.</param>
+    /// <param name="many">The query applies to a collection.</param>
+    /// <param name="options">The options as the client wrote them.</param>
     public Query(EntitySet set, bool many, IEnumerable<(string Name, string Text)> options, DateTimeOffset now, int depth = 0)
     {
         (Set, Options, this.now, this.depth) = (set, [.. options], now, depth);
@@ -56,10 +56,10 @@ internal sealed class Query
     public List<string>? Select { get; private set; }
     public List<(Link Link, Query Query)> Expand { get; } = [];
 
-    /// <summary>The first orders of observations, as far as their streams decide them.</summary>
+    /// <summary>The leading orderings of observations that depend only on their streams.</summary>
     public IReadOnlyList<Ordering> ByStream => field ??= [.. Order.TakeWhile(order => order.By is Field { Way.Links.Count: > 0 })];
 
-    /// <summary>Behind those, observations are wanted in an order that begins as the stores have it.</summary>
+    /// <summary>After the orderings by stream, observations are ordered first by time, as the stores deliver them.</summary>
     public bool IsByTime => Set == Sensing.Observations && (WithinStreams is null || (WithinStreams.By is Field first && first.IsTimeOf(0)));
     public bool IsByTimeAlone => IsByTime && ByStream.Count == 0 && Order.Count <= 1;
     public bool NewestFirst => IsByTime && WithinStreams is { Descending: true };
@@ -121,7 +121,7 @@ internal sealed class Query
             : new(term, direction.Equals(" desc", StringComparison.OrdinalIgnoreCase));
     }
 
-    // The id of an observation is that of its stream and its time, and by those the stores can be read.
+    // An observation's id consists of its stream's id and its time, so ordering by id becomes ordering by those two, which the stores support.
     private Ordering[] Spelt(Ordering order) =>
         Set == Sensing.Observations && order.By is Field { Way.Links.Count: 0, Property.Name: "id" }
             ? [order with { By = OrderingOf("Datastream/id").By }, order with { By = OrderingOf(Sensing.PhenomenonTime).By }]

@@ -9,7 +9,7 @@ internal abstract record Term(Sort Sort)
     /// <param name="bound">The entity itself, then one for each <see cref="Join"/>: null where there is none, unknown while none is chosen.</param>
     public abstract object? Of(object?[] bound, Network network);
 
-    /// <summary>Where the observation in a slot must begin if the term is to hold.</summary>
+    /// <summary>The stretch in which the observation in the given slot must begin for the term to hold.</summary>
     public virtual Stretch Allows(int slot) => Stretch.Always;
 }
 
@@ -18,7 +18,7 @@ internal sealed record Literal(object? Value) : Term(Values.SortOf(Value))
     public override object? Of(object?[] bound, Network network) => Value;
 }
 
-/// <summary>From the entity in a slot over links that each lead to one.</summary>
+/// <summary>A path from the entity in a slot along to-one links.</summary>
 internal sealed record Way(int Slot, IReadOnlyList<Link> Links)
 {
     public object? End(object?[] bound, Network network)
@@ -30,10 +30,11 @@ internal sealed record Way(int Slot, IReadOnlyList<Link> Links)
     }
 }
 
-/// <summary>A link to many within a filter. The filter holds if it holds with any one of them, and that is the same one wherever the path stands.</summary>
+/// <summary>A to-many link within a filter. The filter holds if it holds for any one linked entity, which is the same entity wherever the path
+/// occurs.</summary>
 internal sealed record Join(string Path, Way From, Link Link);
 
-/// <param name="Keys">Lead into the parts of the value.</param>
+/// <param name="Keys">The path into the nested parts of the value.</param>
 internal sealed record Field(Way Way, Property Property, IReadOnlyList<string> Keys) : Term(Keys.Count > 0 ? Sort.Any : Property.Sort)
 {
     public override object? Of(object?[] bound, Network network) =>
@@ -61,7 +62,7 @@ internal sealed record Call(string Name, Sort Gives, Func<object?[], object?> Wo
             values[at] = Arguments[at].Of(bound, network);
             open |= values[at] == Values.Unknown;
         }
-        // One side may decide whatever the other comes to.
+        // One operand of and/or may decide the result, whatever the other evaluates to.
         if (Name is "and" or "or" && values.Contains(Name == "or"))
             return Name == "or";
         return open ? Values.Unknown : Apply(values);

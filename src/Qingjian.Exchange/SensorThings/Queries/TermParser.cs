@@ -2,7 +2,7 @@ using Qingjian.Exchange.SensorThings.Model;
 
 namespace Qingjian.Exchange.SensorThings.Queries;
 
-/// <summary>Reads one term about the entities of a set. What is the same for all of them is worked out at once.</summary>
+/// <summary>Parses one term about the entities of a set. Constant subexpressions are evaluated at once.</summary>
 internal sealed class TermParser(string text, EntitySet set, DateTimeOffset now)
 {
     private const int Deepest = 40,

@@ -10,7 +10,7 @@ internal sealed record Token(string Text, Literal? Value);
 /// <summary>Cuts the texts of a request into their pieces.</summary>
 internal static partial class Tokens
 {
-    /// <summary>The parts between separators that stand in no brackets and no quotes.</summary>
+    /// <summary>Splits a text at the separators that are outside brackets and quotes.</summary>
     public static List<string> Split(string text, char between)
     {
         var (parts, start, depth, quoted) = (new List<string>(), 0, 0, false);
@@ -27,7 +27,7 @@ internal static partial class Tokens
         return depth != 0 || quoted ? throw UnansweredException.Wrong($"“{text}”里的括号或者引号没有成对") : [.. parts, text[start..].Trim()];
     }
 
-    /// <summary><c>Things('a')</c> is a name, and what stands in its brackets.</summary>
+    /// <summary>Splits a text such as <c>Things('a')</c> into its name and the content of its brackets.</summary>
     public static (string Name, string? Within) Bracketed(string text) =>
         text.IndexOf('(', StringComparison.Ordinal) is >= 0 and var open && text[^1] == ')' ? (text[..open].Trim(), text[(open + 1)..^1].Trim()) : (text, null);
 

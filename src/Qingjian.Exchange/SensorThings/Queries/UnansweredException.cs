@@ -1,6 +1,6 @@
 namespace Qingjian.Exchange.SensorThings.Queries;
 
-/// <summary>Ends a request from the depth of reading or answering it.</summary>
+/// <summary>Aborts a request from deep inside its parsing or evaluation.</summary>
 internal sealed class UnansweredException(int status, Refusal why) : Exception(why.Message)
 {
     public int Status => status;

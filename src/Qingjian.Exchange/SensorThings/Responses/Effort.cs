@@ -3,13 +3,13 @@ using Qingjian.Exchange.SensorThings.Queries;
 
 namespace Qingjian.Exchange.SensorThings.Responses;
 
-/// <summary>What one request has cost. Beyond a limit it is refused: nothing is left out of an answer unsaid.</summary>
+/// <summary>Tracks the cost of one request. A request beyond a limit is refused, so that an answer is never silently truncated.</summary>
 internal sealed class Effort(SensorThingsOptions limits, CancellationToken ct) : IDisposable
 {
     private const int MaxSeries = 5_000,
         MaxEntities = 20_000;
 
-    // Each keeps a core busy for as long as it runs.
+    // Limits concurrent long requests, because each keeps a core busy for as long as it runs.
     private static readonly SemaphoreSlim LongRequests = new(Math.Max(1, Environment.ProcessorCount / 2));
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
@@ -20,28 +20,28 @@ internal sealed class Effort(SensorThingsOptions limits, CancellationToken ct) :
 
     public CancellationToken Stop => ct;
 
-    /// <summary>Unpacked so far.</summary>
+    /// <summary>The number of values unpacked so far.</summary>
     public int Values { get; private set; }
 
-    /// <summary>As many values as are read while somebody waits for a page.</summary>
+    /// <summary>The number of values that may be read while a client waits for one page.</summary>
     public int OfOnePage => limits.MostValues / 50;
 
-    /// <summary>So many series are about to be read.</summary>
+    /// <summary>Refuses the request if reading this many more series would exceed the limit.</summary>
     public void ExpectSeries(int more)
     {
         if (series + more > MaxSeries)
             throw UnansweredException.TooMuch($"要读取{MaxSeries}个以上的序列（一个地点的一种时段算一个）");
     }
 
-    /// <summary>So many values are still to be unpacked.</summary>
+    /// <summary>Refuses the request if unpacking this many more values would exceed the limit.</summary>
     public void ExpectValues(double more)
     {
         if (Values + more > limits.MostValues)
             throw UnansweredException.TooMuch($"要查看{limits.MostValues}个以上的观测值");
     }
 
-    /// <summary>A store has answered.</summary>
-    /// <param name="first">With the beginning of a series.</param>
+    /// <summary>Counts the values that a store has returned.</summary>
+    /// <param name="first">The values are the first page of a series.</param>
     public async Task Read(int values, bool first)
     {
         ExpectSeries(first ? 1 : 0);

@@ -4,11 +4,11 @@ using Qingjian.Exchange.Series;
 
 namespace Qingjian.Exchange.SensorThings.Responses;
 
-/// <param name="Count">Of all pages; null where it was not asked.</param>
+/// <param name="Count">The total over all pages; null if it was not requested.</param>
 /// <param name="Next">Null on the last page.</param>
 internal sealed record Found(IReadOnlyList<object> Page, int? Count, NextPage? Next);
 
-/// <summary>A page begins behind an observation, or else at the beginning, and leaves out so many from there.</summary>
+/// <summary>Where the next page starts: after an observation, or else at the beginning, skipping the given number of entities.</summary>
 internal sealed record NextPage(Observation? Behind, int Skip);
 
 /// <summary>Filters, counts, orders and pages a collection. Where its entities are observations, it is given as their streams.</summary>
@@ -34,14 +34,14 @@ internal sealed class Finder(Network network, ObservationScan scan, Effort effor
         object? last = null;
         await foreach (var entity in all)
         {
-            // Further orders decide among those of one time, so all of the last time are needed.
+            // Further orderings break ties between observations of the same time, so all observations of the last time are needed.
             if (!whole && leaders.AreMore && (query.Order.Count < 2 || ((Observation)entity).At != ((Observation)last!).At))
                 break;
             var (holds, isNew) = (await Holds(query, Bound(query, entity), 1, roughly: false), !WasShown(entity, query));
             count += holds ? 1 : 0;
             if (holds && isNew)
                 leaders.Offer(last = entity);
-            // Where few meet the filter, the page ends short and its link goes on behind what was looked at.
+            // If few observations match the filter, the page ends early and its next link continues after the last one examined.
             if (!whole && isNew && !leaders.AreMore && effort.Values - before > effort.OfOnePage && query.IsByTimeAlone)
                 return Answer(leaders.Page(), new((Observation)entity, Math.Max(0, query.Skip - leaders.Count)));
         }
@@ -90,7 +90,7 @@ internal sealed class Finder(Network network, ObservationScan scan, Effort effor
         return turns.ToAsyncEnumerable().SelectMany(alike => scan.Of(alike, stretch, slot > 0 || query.NewestFirst, some));
     }
 
-    /// <summary>Streams in their order; those that it does not tell apart are read together.</summary>
+    /// <summary>Groups the streams in the requested order; streams that tie are read together.</summary>
     private List<List<Datastream>> InTurns(List<Datastream> streams, IReadOnlyList<Ordering> orders)
     {
         var turns = new SortedDictionary<object?[], List<Datastream>>(Comparer<object?[]>.Create(Compare));
@@ -106,8 +106,8 @@ internal sealed class Finder(Network network, ObservationScan scan, Effort effor
             orders.Select((order, at) => Values.Order.Compare(a[at], b[at]) * (order.Descending ? -1 : 1)).FirstOrDefault(sign => sign != 0);
     }
 
-    /// <summary>Whether the filter holds with some choice for the slots from one on.</summary>
-    /// <param name="roughly">No observation is read, and what depends on one may hold.</param>
+    /// <summary>Whether the filter holds for some binding of the slots from the given one on.</summary>
+    /// <param name="roughly">No observation is read, and a condition that depends on one is assumed to be possible.</param>
     private async ValueTask<bool> Holds(Query query, object?[] bound, int slot, bool roughly)
     {
         effort.Step();
@@ -126,7 +126,8 @@ internal sealed class Finder(Network network, ObservationScan scan, Effort effor
                 return true;
             any = true;
         }
-        // Without any, its properties are null. Observations that were left unread are not none: they only could not make the filter hold.
+        // Without related entities, their properties are null. Observations that were left unread do not count as absent: they merely could not satisfy the
+        // filter.
         return !any && await Holds(query, With(bound, slot, null), slot + 1, roughly) && await IsNone(link, related);
     }
 

@@ -3,7 +3,7 @@ using Qingjian.Exchange.SensorThings.Queries;
 
 namespace Qingjian.Exchange.SensorThings.Responses;
 
-/// <summary>The first entities in the order of a query, up to one behind its page. However many are offered, no others are held.</summary>
+/// <summary>The first entities in a query's order, up to one past its page. No others are held in memory, however many are offered.</summary>
 internal sealed class Leaders
 {
     private const int MaxHeld = 200_000;
@@ -48,7 +48,7 @@ internal sealed class Leaders
                 .Select(each => each.Element),
         ];
 
-    // Observations that no order tells apart stand by time, in whichever order they were read.
+    // Observations that tie in every ordering are sorted by time, whatever the order in which they were read.
     private int Compare(Rank a, Rank b)
     {
         for (var at = 0; at < a.Keys.Length; at++)

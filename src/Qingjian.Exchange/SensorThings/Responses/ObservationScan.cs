@@ -3,7 +3,7 @@ using Qingjian.Exchange.Series;
 
 namespace Qingjian.Exchange.SensorThings.Responses;
 
-/// <summary>The observations of some streams. The stores are read only as far as somebody looks, and a page at a time.</summary>
+/// <summary>Scans the observations of some streams. The stores are read lazily, one page at a time.</summary>
 internal sealed class ObservationScan(SeriesReader reader, Effort effort)
 {
     private const int LongestPage = 1_000,
@@ -12,7 +12,7 @@ internal sealed class ObservationScan(SeriesReader reader, Effort effort)
     // The streams of a place are expanded one after the other, and all ask for the same first page.
     private readonly Dictionary<Cadence, ((string, Stretch, int, bool) Asked, Portion Portion)> last = [];
 
-    // That a stream is empty shows only at the end of its series. Whoever got there has seen it for the other streams too.
+    // The factors found in each fully read series. A stream proves empty only at the end of its series, so the result is reused for the series' other streams.
     private readonly Dictionary<(string Place, Cadence, Stretch), HashSet<string>> factorsOf = [];
 
     public static int Compare((string Stream, DateTimeOffset At) a, (string Stream, DateTimeOffset At) b, bool newestFirst) =>
@@ -20,7 +20,7 @@ internal sealed class ObservationScan(SeriesReader reader, Effort effort)
         : newestFirst ? b.At.CompareTo(a.At)
         : a.At.CompareTo(b.At);
 
-    /// <summary>By time, then by stream.</summary>
+    /// <summary>Yields the observations by time, then by stream.</summary>
     /// <param name="wanted">How many will probably be looked at.</param>
     public async IAsyncEnumerable<Observation> Of(IReadOnlyList<Datastream> streams, Stretch stretch, bool newestFirst, int wanted)
     {
@@ -40,7 +40,7 @@ internal sealed class ObservationScan(SeriesReader reader, Effort effort)
                 heads.Enqueue(cursor, cursor.Current);
         }
 
-        // A page of every series is held at once, so the more streams, the shorter.
+        // A page of every series is held at once, so pages get shorter as streams increase.
         async IAsyncEnumerable<Observation> Pages(Datastream[] series)
         {
             var (key, factors) = ((series[0].Place.Id, series[0].Cadence, stretch), new HashSet<string>());
@@ -60,7 +60,8 @@ internal sealed class ObservationScan(SeriesReader reader, Effort effort)
         }
     }
 
-    /// <summary>All of them, one series after the other. Where they prove many, what is far too much is refused before it is read.</summary>
+    /// <summary>Yields all observations, one series after the other. Once there prove to be many, a far too large request is refused before the rest is
+    /// read.</summary>
     public async IAsyncEnumerable<Observation> InAnyOrder(IReadOnlyList<Datastream> streams, Stretch stretch, bool newestFirst)
     {
         var (all, before, weighed) = (SeriesOf(streams, stretch), effort.Values, false);
@@ -86,7 +87,7 @@ internal sealed class ObservationScan(SeriesReader reader, Effort effort)
         return series;
     }
 
-    // From the first to the last period of each series, as if none were missing; samples are taken to come once a day.
+    // Estimates the values from the first to the last period of each series, as if none were missing; samples are assumed to come once a day.
     private async Task Weigh(List<Datastream[]> all, Stretch stretch, int read)
     {
         var due = 0.0;

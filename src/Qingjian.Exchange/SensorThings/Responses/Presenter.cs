@@ -33,7 +33,7 @@ internal sealed class Presenter(string root, Network network, Finder finder, Eff
         bool Wanted(string name) => query.Select?.Contains(name) != false;
     }
 
-    /// <param name="address">Of the collection, without its options.</param>
+    /// <param name="address">The URL of the collection, without its options.</param>
     /// <param name="references">Only the address of each is wanted.</param>
     public async Task<Fields> Many(string address, IEnumerable<object> among, Query query, bool references)
     {
@@ -67,7 +67,7 @@ internal sealed class Presenter(string root, Network network, Finder finder, Eff
             ["dataArray"] = same.ConvertAll(seen => components.ConvertAll(name => Values.Written(Sensing.Observations.PropertyCalled(name)!.Of(seen)))),
         };
 
-    // Observations go on behind the last one: a late page costs what the first does, and values that come meanwhile shift nothing.
+    // The next page of observations continues after the last one, so a late page costs no more than the first, and newly arrived values shift nothing.
     private static string NextLink(string address, Query query, NextPage next)
     {
         var options = query.Options.Where(option => option.Name is not ("$skip" or "$skiptoken")).ToList();

@@ -27,7 +27,7 @@ internal sealed class BackupKey(string called, Func<byte[]> read)
         return Convert.TryFromBase64String(text, key, out var length) && length == Length ? key : null;
     }
 
-    /// <exception cref="DataFolderException">It is missing, is no key, or others can read its file.</exception>
+    /// <exception cref="DataFolderException">The key is missing or malformed, or others can read its file.</exception>
     public byte[] Read() => read();
 
     private static byte[] ReadFile(string file)

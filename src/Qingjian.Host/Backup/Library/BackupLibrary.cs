@@ -37,17 +37,17 @@ internal sealed partial class BackupLibrary : IDisposable
             .Where(IsAt)
             .MaxBy(library => PointsOf(library).LastOrDefault()?[8..], StringComparer.Ordinal);
 
-    /// <summary>The name of the point that lies at a path; null for anything else.</summary>
+    /// <summary>The name of the point stored at a path; null for anything else.</summary>
     public static string? PointAt(string path) => File.Exists(path) && Path.GetFileName(path) is var name && PointName().IsMatch(name) ? name : null;
 
-    /// <summary>Of the key that a library, or the one of a point, is encrypted with; null for any other folder.</summary>
+    /// <summary>The fingerprint of the key that encrypts a library, or the library of a point; null for any other folder.</summary>
     public static string? FingerprintAt(string path) =>
         Path.Combine(FolderOf(path), Head) is var file && File.Exists(file) && KnownHead().Match(File.ReadAllText(file)).Groups[2] is { Success: true } key
             ? key.Value
             : null;
 
     /// <summary>Opens a library, or the one of a point, for reading.</summary>
-    /// <exception cref="DataFolderException">It is none of this format, or the key is missing or another.</exception>
+    /// <exception cref="DataFolderException">The folder is not a library of this format, or the key is missing or wrong.</exception>
     public static BackupLibrary Open(string path, BackupKey? key)
     {
         var folder = FolderOf(path);
@@ -78,7 +78,7 @@ internal sealed partial class BackupLibrary : IDisposable
 
     public string PathOf(string point) => Path.Combine(folder, PointsFolder, point);
 
-    /// <exception cref="DamagedBackupException">It, or a piece of its list of files, is not as it was written.</exception>
+    /// <exception cref="DamagedBackupException">The point, or a piece of its file list, is damaged.</exception>
     public RestorePoint Read(string name)
     {
         using var text = new MemoryStream();
@@ -86,9 +86,9 @@ internal sealed partial class BackupLibrary : IDisposable
         return JsonSerializer.Deserialize<RestorePoint>(text.ToArray(), Json)!;
     }
 
-    /// <summary>The newest point that can be read, for a house that is about to add one; null for none.</summary>
-    /// <exception cref="DataFolderException">It is another house's. An empty one that starts after the loss of a disk must not bury what is to be
-    /// restored.</exception>
+    /// <summary>The newest restore point that can be read, for an installation that is about to add one; null for none.</summary>
+    /// <exception cref="DataFolderException">The library belongs to another installation. An empty installation that starts after the loss of a disk must not
+    /// displace what is to be restored.</exception>
     public RestorePoint? LastOf(string? installation)
     {
         var last = Enumerable.Reverse(Points).Select(TryRead).FirstOrDefault(point => point is not null);
@@ -97,7 +97,7 @@ internal sealed partial class BackupLibrary : IDisposable
             : throw new DataFolderException($"{folder} 里是另一个系统的备份。要用它恢复，请执行 qingjian restore；要另起一套备份，请把这个目录改名留存。");
     }
 
-    /// <summary>Enters a point whose pieces are there.</summary>
+    /// <summary>Adds a point whose pieces are already stored.</summary>
     /// <returns>Its name.</returns>
     public string Add(RestorePoint point, CancellationToken ct)
     {
@@ -113,7 +113,7 @@ internal sealed partial class BackupLibrary : IDisposable
     }
 
     /// <summary>Reads every byte of some points.</summary>
-    /// <param name="mend">Sets damaged pieces aside: else every later point would lean on them too.</param>
+    /// <param name="mend">Sets damaged pieces aside; otherwise every later point would depend on them too.</param>
     public IntegrityReport Check(IEnumerable<string> points, bool mend, CancellationToken ct)
     {
         var (seen, files, faults) = (new HashSet<string>(), new HashSet<string>(), new List<IntegrityFault>());
@@ -145,13 +145,13 @@ internal sealed partial class BackupLibrary : IDisposable
         }
     }
 
-    /// <summary>Deletes the points that <see cref="Keeping"/> lets go, then the pieces that only they needed.</summary>
-    /// <exception cref="DamagedBackupException">Nobody knows what a kept point needs; nothing is deleted.</exception>
+    /// <summary>Deletes the points that <see cref="Keeping"/> does not retain, then the pieces that only they needed.</summary>
+    /// <exception cref="DamagedBackupException">A retained point cannot be read, so its pieces are unknown; nothing is deleted.</exception>
     public void ThinOut(CancellationToken ct) =>
         KeepOnly(Keeping.Of(Points, name => DateOnly.ParseExact(name.AsSpan(8, 10), "yyyy-MM-dd", CultureInfo.InvariantCulture)), ct);
 
     /// <summary>Deletes every second point, again and again while room is short. The newest always stays.</summary>
-    /// <exception cref="DamagedBackupException">As above.</exception>
+    /// <exception cref="DamagedBackupException">A point cannot be read, so its pieces are unknown; nothing is deleted.</exception>
     public void MakeRoom(Func<bool> isShort, CancellationToken ct)
     {
         while (Points is { Count: > 1 } points && isShort())
@@ -159,7 +159,7 @@ internal sealed partial class BackupLibrary : IDisposable
     }
 
     /// <summary>Deletes the pieces that no point needs: those of failed attempts, and of points that somebody deleted to make room.</summary>
-    /// <exception cref="DamagedBackupException">As above.</exception>
+    /// <exception cref="DamagedBackupException">A point cannot be read, so its pieces are unknown; nothing is deleted.</exception>
     public void Sweep(CancellationToken ct) => Pieces.DeleteAllBut(NeededBy(Points, ct));
 
     public void Dispose() => held?.Dispose();

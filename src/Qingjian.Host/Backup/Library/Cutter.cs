@@ -9,11 +9,11 @@ internal sealed class Cutter(Envelope envelope)
     private const int Min = 1 << 16,
         Max = 1 << 19;
 
-    // From the key, so that the sizes of pieces do not give a known file away.
+    // The gear table is derived from the key, so that the sizes of pieces do not reveal a known file.
     private readonly ulong[] gear = [.. Enumerable.Range(0, 256).Select(value => BinaryPrimitives.ReadUInt64LittleEndian(envelope.Digest([(byte)value])))];
     private readonly byte[] buffer = new byte[Max];
 
-    /// <summary>Each piece holds until the next is asked for.</summary>
+    /// <summary>Each piece is valid only until the next one is requested.</summary>
     public IEnumerable<ReadOnlyMemory<byte>> Cut(Stream content)
     {
         var filled = 0;

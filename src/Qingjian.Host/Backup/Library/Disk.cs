@@ -2,20 +2,20 @@ using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Host.Backup.Library;
 
-/// <summary>What backups ask of the folders that they write.</summary>
+/// <summary>Checks and helpers for the folders that backups are written to.</summary>
 internal static class Disk
 {
-    // The house itself may live on the same disk.
+    // The least space to leave free, because the installation itself may be on the same disk.
     private const long MinReserve = 256 << 20;
 
-    /// <exception cref="DataFolderException">It is not there, as when a disk is not mounted.</exception>
+    /// <exception cref="DataFolderException">The folder does not exist, as when a disk is not mounted.</exception>
     public static void DemandFolder(string folder)
     {
         if (!Directory.Exists(folder))
             throw new DataFolderException($"目录 {folder} 不存在。请挂载它的磁盘或者建立这个目录。");
     }
 
-    /// <exception cref="DataFolderException">So many bytes would fill the disk.</exception>
+    /// <exception cref="DataFolderException">Writing this many bytes would fill the disk.</exception>
     public static void DemandRoom(string folder, long bytes, int reserves = 1)
     {
         var disk = new DriveInfo(folder);
@@ -26,7 +26,7 @@ internal static class Disk
             );
     }
 
-    /// <summary>Makes a folder for its owner alone.</summary>
+    /// <summary>Creates a folder that only its owner can access.</summary>
     public static void MakePrivate(string folder)
     {
         if (OperatingSystem.IsWindows())
@@ -35,7 +35,7 @@ internal static class Disk
             Directory.CreateDirectory(folder, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
     }
 
-    /// <summary>Holds a file until it is disposed of or the program dies; null when somebody else does.</summary>
+    /// <summary>Locks a file until the stream is disposed of or the process ends. Returns null if the file is already locked.</summary>
     public static FileStream? TryHold(string file)
     {
         try

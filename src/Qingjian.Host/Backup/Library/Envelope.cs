@@ -2,8 +2,8 @@ using System.IO.Compression;
 
 namespace Qingjian.Host.Backup.Library;
 
-/// <summary>How a library names and wraps what it holds: Brotli, then AES-256-GCM under the <see cref="BackupKey"/>, or without a key a SHA-256 in front.
-/// Either way it opens only unchanged and under the name that it was given.</summary>
+/// <summary>Names and wraps the contents of a library: Brotli, then AES-256-GCM under the <see cref="BackupKey"/>, or a leading SHA-256 if there is no key.
+/// Either way, content can be unwrapped only if unchanged and under its original name.</summary>
 internal sealed class Envelope
 {
     private const int KeyLength = 32,
@@ -21,17 +21,17 @@ internal sealed class Envelope
             key is null ? null : HKDF.DeriveKey(HashAlgorithmName.SHA256, key, KeyLength, info: Encoding.ASCII.GetBytes($"qingjian backup {purpose}"));
     }
 
-    /// <summary>Tells one key from another and nothing else of it; null without a key.</summary>
+    /// <summary>Identifies the key without revealing it; null without a key.</summary>
     public string? Fingerprint { get; }
 
     /// <param name="key">Null for none.</param>
-    /// <exception cref="DataFolderException">It cannot be read.</exception>
+    /// <exception cref="DataFolderException">The key cannot be read.</exception>
     public static Envelope Of(BackupKey? key) => new(key?.Read());
 
-    /// <summary>The same for the same bytes. With a key it does not tell a stranger whether a file that he knows is in the library.</summary>
+    /// <summary>Equal content gives an equal digest. With a key, the digest does not reveal to an outsider whether a known file is in the library.</summary>
     public byte[] Digest(ReadOnlySpan<byte> content) => naming is null ? SHA256.HashData(content) : HMACSHA256.HashData(naming, content);
 
-    /// <param name="room">Holds what is returned, until it is used again.</param>
+    /// <param name="room">Backs the returned span, which is valid until the buffer is reused.</param>
     public ReadOnlySpan<byte> Wrap(string name, ReadOnlySpan<byte> content, MemoryStream room)
     {
         room.SetLength(room.Position = HeadLength);
@@ -78,7 +78,7 @@ internal sealed class Envelope
         }
     }
 
-    // A key for each name: random nonces never meet under one, however many pieces the years bring.
+    // Derives a separate key for each name, so random nonces never collide under one key, however many pieces accumulate.
     private static AesGcm CipherOf(byte[] key, string name) => new(HMACSHA256.HashData(key, Encoding.UTF8.GetBytes(name)), TagLength);
 
     private static byte[] Sum(string name, ReadOnlySpan<byte> packed)

@@ -1,6 +1,7 @@
 namespace Qingjian.Host.Backup.Library;
 
-/// <summary>Which points a library keeps. Only days that have a point count, so neither a long stop nor a wrong clock empties it.</summary>
+/// <summary>Decides which restore points a library retains. Only days that have a point count, so neither a long shutdown nor a wrong clock empties the
+/// library.</summary>
 internal static class Keeping
 {
     private const int WholeDays = 2,
@@ -8,7 +9,7 @@ internal static class Keeping
         Weeks = 4,
         Months = 12;
 
-    /// <summary>All of the last two days, and the last of each of 7 days, 4 weeks and 12 months.</summary>
+    /// <summary>Retains all points of the last two days, and the last point of each of 7 days, 4 weeks and 12 months.</summary>
     /// <param name="points">In the order in which they were made.</param>
     public static HashSet<T> Of<T>(IEnumerable<T> points, Func<T, DateOnly> dayOf)
     {

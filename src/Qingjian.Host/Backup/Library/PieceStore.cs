@@ -3,21 +3,21 @@ using Qingjian.Evidence.Log;
 
 namespace Qingjian.Host.Backup.Library;
 
-/// <summary>The folder <c>pieces</c> of a library: each piece once, named by its content. Pieces pass through buffers that are used again: new ones
-/// of their size would be freed only by full collections, which then take a third of the time.</summary>
+/// <summary>The folder <c>pieces</c> of a library, which stores each piece once, named by its content. Buffers are reused: new buffers of this size would be
+/// freed only by full garbage collections, which then take a third of the time.</summary>
 internal sealed class PieceStore(string library, Envelope envelope)
 {
     public const string Folder = "pieces";
     private readonly Cutter cutter = new(envelope);
     private HashSet<string>? present;
 
-    /// <summary>Bytes that were written since it was opened.</summary>
+    /// <summary>Bytes written since the store was opened.</summary>
     public long Added { get; private set; }
 
-    /// <summary>Is told the bytes of content that were put in or read back, piece by piece.</summary>
+    /// <summary>Progress callback, called with the number of content bytes stored or read back, piece by piece.</summary>
     public Action<long>? Moved { get; set; }
 
-    /// <summary>How many times the reserve of the disk it leaves free.</summary>
+    /// <summary>How much disk space to leave free, as a multiple of the disk's reserve.</summary>
     public int Reserves { get; set; } = 1;
 
     private IEnumerable<string> Paths =>
@@ -45,7 +45,7 @@ internal sealed class PieceStore(string library, Envelope envelope)
         return (pieces, size);
     }
 
-    /// <summary>Takes over from another library of the same key what this one lacks.</summary>
+    /// <summary>Copies the missing pieces from another library that has the same key.</summary>
     public void CopyFrom(PieceStore other, IEnumerable<string> pieces, CancellationToken ct)
     {
         using MemoryStream content = new(),
@@ -58,7 +58,7 @@ internal sealed class PieceStore(string library, Envelope envelope)
         }
     }
 
-    /// <exception cref="DamagedBackupException">One is missing or changed.</exception>
+    /// <exception cref="DamagedBackupException">A piece is missing or altered.</exception>
     public void Join(IEnumerable<string> pieces, Stream into, CancellationToken ct)
     {
         foreach (var id in pieces)

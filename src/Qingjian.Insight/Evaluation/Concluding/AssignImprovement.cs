@@ -2,7 +2,7 @@ using Qingjian.Insight.Evaluation.Improving;
 
 namespace Qingjian.Insight.Evaluation.Concluding;
 
-/// <summary>Gives a weak spot to somebody. An owner in a county answers for the figure of his county.</summary>
+/// <summary>Assigns a weak spot to an owner. An owner in a county is measured by that county's figure.</summary>
 internal sealed class AssignImprovement(InsightDb db, IPersonnel personnel, IPostHolders holders, IDivisions divisions, ImprovementFigures figures)
     : EntityAction<ConcludedEvaluation, AssignImprovement.Request>
 {

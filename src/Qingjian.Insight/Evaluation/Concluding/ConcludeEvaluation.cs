@@ -3,7 +3,7 @@ using Qingjian.Insight.Counting;
 
 namespace Qingjian.Insight.Evaluation.Concluding;
 
-/// <summary>Counts an area and period once more and keeps the figures, with their digest in the evidence log.</summary>
+/// <summary>Recounts an area and period and stores the figures, with their digest in the evidence log.</summary>
 internal static class ConcludeEvaluation
 {
     internal sealed record Request(

@@ -12,14 +12,14 @@ internal enum EvaluationState
     Withdrawn,
 }
 
-/// <summary>An evaluation with its conclusion. Its figures lie in a <see cref="KeptSheet"/> and never change.</summary>
+/// <summary>An evaluation with its conclusion. Its figures are stored in a <see cref="KeptSheet"/> and never change.</summary>
 internal sealed class ConcludedEvaluation : IStateful<EvaluationState>
 {
     public required string Id { get; init; }
     public required string Division { get; init; }
     public required string Area { get; init; }
 
-    /// <summary>In whose name its paper is made.</summary>
+    /// <summary>The agency in whose name its paper is issued.</summary>
     public required string Agency { get; init; }
     public required string Title { get; init; }
     public DateOnly FromDay { get; init; }
@@ -34,7 +34,7 @@ internal sealed class ConcludedEvaluation : IStateful<EvaluationState>
     public EvaluationState State { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Why the caller may only read it, or null.</summary>
+    /// <summary>Refuses a caller below the office that concluded the evaluation, who may only read it.</summary>
     public Refusal? FromAbove(Caller caller) =>
         ByDivision.StartsWith(caller.Division, StringComparison.Ordinal)
             ? null
@@ -52,10 +52,10 @@ internal sealed class ConcludedEvaluation : IStateful<EvaluationState>
         );
 }
 
-/// <summary>A row of its own: with a thousand officers it is too large to be carried through each act.</summary>
+/// <summary>The sheet of a concluded evaluation. It is stored separately, because with a thousand officers it is too large to load for each action.</summary>
 internal sealed class KeptSheet : IDivisionScoped
 {
-    /// <summary>That of the evaluation.</summary>
+    /// <summary>The id of the evaluation.</summary>
     public required string Id { get; init; }
     public required string Division { get; init; }
     public required EvaluationSheet Sheet { get; init; }

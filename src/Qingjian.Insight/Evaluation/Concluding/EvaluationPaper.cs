@@ -3,7 +3,7 @@ using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Insight.Evaluation.Concluding;
 
-/// <summary>A concluded evaluation as a report. Single officers are not in it.</summary>
+/// <summary>Writes a concluded evaluation as a report. It leaves out individual officers.</summary>
 internal static class EvaluationPaper
 {
     private const string Green = "1F6F5C",

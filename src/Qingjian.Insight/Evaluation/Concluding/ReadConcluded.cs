@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Insight.Evaluation.Concluding;
 
-/// <summary>Concluded evaluations: their list, and of each the figures as they were, its improvements, its table and its paper.</summary>
+/// <summary>Reads concluded evaluations: their list, and each one's stored figures, improvements, table and paper.</summary>
 internal static class ReadConcluded
 {
     internal sealed record Row(

@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Evaluation.Improving;
 
-/// <summary>Ends an item and keeps the figure that it has come to. A missed target does not stand in the way: whoever accepts gives his reason.</summary>
+/// <summary>Ends an item and stores the figure reached. A missed target does not prevent acceptance, since the person who accepts gives a reason.</summary>
 internal sealed class AcceptImprovement(ImprovementFigures figures) : EntityAction<Improvement, ReasonRequest>
 {
     public override Task<Refusal?> Guard(Improvement entity, UnitOfWork work) => Task.FromResult(entity.OwnWork(work.Caller));

@@ -17,10 +17,10 @@ internal enum ImprovementState
     Cancelled,
 }
 
-/// <summary>The value of a measure, with the area and days that it is of.</summary>
+/// <summary>The value of a measure, with the area and days that it covers.</summary>
 internal sealed record TakenFigure(Extent Extent, CountedCell Cell);
 
-/// <summary>改进事项: a weak spot of an evaluation, with who mends it by when, and the measure that shows whether he did.</summary>
+/// <summary>改进事项: a weak spot found by an evaluation, with its owner, its deadline, and the measure that shows whether it was fixed.</summary>
 internal sealed class Improvement : IStateful<ImprovementState>
 {
     public required string Id { get; init; }
@@ -46,13 +46,13 @@ internal sealed class Improvement : IStateful<ImprovementState>
     /// <summary>The figure in the period of the evaluation.</summary>
     public required TakenFigure Evaluated { get; init; }
 
-    /// <summary>The figure since, as it stood when the work was accepted.</summary>
+    /// <summary>The figure since the evaluation, as it was when the work was accepted.</summary>
     public TakenFigure? Reached { get; set; }
     public required string OwnerId { get; set; }
     public required string OwnerName { get; set; }
     public required string AssignedBy { get; init; }
 
-    /// <summary>Division code of the office that assigned it; none below that judges it.</summary>
+    /// <summary>Division code of the office that assigned the item; no lower office may judge it.</summary>
     public required string ByDivision { get; init; }
     public DateTimeOffset AssignedAt { get; init; }
     public DateTimeOffset DueAt { get; set; }
@@ -61,7 +61,7 @@ internal sealed class Improvement : IStateful<ImprovementState>
     public ImprovementState State { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Why an item of an area cannot be given to somebody until a day; null when it can.</summary>
+    /// <summary>Why an item of this area cannot be assigned to this owner with this deadline; null if it can.</summary>
     public static async Task<Refusal?> Unfit(Employee? owner, string division, DateOnly dueOn, IPostHolders holders, UnitOfWork work) =>
         owner is not { Left: false } || !division.StartsWith(DivisionScope.Prefix(owner.Division), StringComparison.Ordinal)
             ? Refusal.OfField("improvement-owner", "ownerId", "请选择管辖这个地区的机构的在岗人员。")

@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Evaluation.Improving;
 
-/// <summary>Counts the measure of an item, the same for its owner and for whoever accepts it.</summary>
+/// <summary>Counts the measure of an item, with the same result for its owner and for whoever accepts it.</summary>
 internal sealed class ImprovementFigures(IServiceScopeFactory scopes)
 {
     public async Task<Outcome<TakenFigure>> Take(string gauge, Extent extent, CancellationToken ct)

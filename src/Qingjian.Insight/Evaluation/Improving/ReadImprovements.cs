@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Evaluation.Improving;
 
-/// <summary>Improvement items: their list, the figure of one as it stands, and who can own one.</summary>
+/// <summary>Reads improvement items: their list, an item's current figure, and the possible owners.</summary>
 internal static class ReadImprovements
 {
     internal sealed record Row(
@@ -44,7 +44,7 @@ internal static class ReadImprovements
         improvements.MapGet("/{id}/figure", Figure).Requires(Permission.ReadReports).WithSummary("改进事项所针对指标的数值");
     }
 
-    /// <summary>Those of one evaluation, in the order in which they were assigned.</summary>
+    /// <summary>The items of one evaluation, in the order in which they were assigned.</summary>
     public static Task<List<Row>> Of(string evaluationId, InsightDb db, CancellationToken ct) =>
         db.Set<Improvement>()
             .Where(item => item.EvaluationId == evaluationId)

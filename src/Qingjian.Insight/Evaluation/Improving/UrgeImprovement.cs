@@ -1,6 +1,6 @@
 namespace Qingjian.Insight.Evaluation.Improving;
 
-/// <summary>Words for the owner of a late item, which lies in his 督办 by then.</summary>
+/// <summary>Records a reminder for the owner of an overdue item, which by then is in the owner's 督办 box.</summary>
 internal sealed class UrgeImprovement : EntityAction<Improvement, ReasonRequest>
 {
     public override Task<Refusal?> Guard(Improvement entity, UnitOfWork work) =>

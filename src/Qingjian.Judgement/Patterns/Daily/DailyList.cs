@@ -25,7 +25,7 @@ public enum MorningStage
     [Label("等答复", Tone.Near)]
     Asked,
 
-    /// <summary>Enforcement has it.</summary>
+    /// <summary>The matter was handed to enforcement as a clue.</summary>
     [Label("已转线索", Tone.Accent)]
     Clue,
 
@@ -51,7 +51,7 @@ public static class DailyList
     /// <summary>Most matters of one day.</summary>
     public const int Size = 10;
 
-    /// <summary>What weighs less is a trifle, such as a single gap. A quiet day is not filled up with those.</summary>
+    /// <summary>Matters of lower priority, such as a single gap, are trivial and are not used to fill the list on a quiet day.</summary>
     public const decimal MinPriority = 0.25m;
 
     /// <summary>Whether the next step is the bureau's.</summary>
@@ -79,7 +79,7 @@ public static class DailyList
             .. kept.Union(
                     matters
                         .Where(matter => matter.Stage.NeedsDecision())
-                        // A fault that the plant has explained, and that has not gone on, takes no second place.
+                        // A fault that the plant has explained, and that has not continued, is not listed a second time.
                         .Where(matter => matter.MayBeClue || matter.Stage != MorningStage.Answered)
                         .Select(matter => (matter.Key, Priority: Priority(matter.Score, matter.MayBeClue, matter.Stage)))
                         .Where(matter => matter.Priority >= MinPriority)

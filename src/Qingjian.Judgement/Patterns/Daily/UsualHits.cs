@@ -13,12 +13,12 @@ public sealed record UsualHit(string Code, string Factor, bool Rises, decimal Sc
     public decimal? FellTo { get; init; }
 }
 
-/// <summary>What a person saw when he declared a matter usual (属正常). The same may come again any number of times.</summary>
-/// <param name="Hits">What he accepted.</param>
+/// <summary>The hits that a person accepted when declaring a matter usual (属正常). Such hits may recur any number of times.</summary>
+/// <param name="Hits">The accepted hits.</param>
 /// <param name="MayBeClue">False when it was only a question of maintenance then.</param>
 public sealed record UsualHits(IReadOnlyList<UsualHit> Hits, bool MayBeClue)
 {
-    /// <summary>A score wavers by so much from hit to hit; only a greater rise counts.</summary>
+    /// <summary>A score varies by this much from hit to hit; only a greater rise counts.</summary>
     public const decimal Wavers = 0.1m;
 
     /// <summary>Accepts a matter as it is now.</summary>
@@ -39,7 +39,7 @@ public sealed record UsualHits(IReadOnlyList<UsualHit> Hits, bool MayBeClue)
     /// <summary>Whether a fall ends more than a third below an earlier one. A score cannot tell, because it stops at 1.</summary>
     public static bool IsDeeper(decimal? level, decimal? earlier) => earlier > 0 && level < earlier / 3 * 2;
 
-    /// <summary>How the matter has become worse, in Chinese; null when it has not. What is not covered has to reach half the score of a clue.</summary>
+    /// <summary>How the matter has become worse, in Chinese; null when it has not. The hits that are not covered must reach half the clue threshold.</summary>
     /// <param name="matter">The matter as it is now.</param>
     /// <param name="now">Beijing clock.</param>
     /// <param name="rule">The settings in force.</param>

@@ -1,13 +1,14 @@
 namespace Qingjian.Judgement.Patterns.LearnedModels;
 
-/// <summary>An hour from which on the level stays another (P31). Three things are added up, each in its standard errors: how sharp the edge is, whether it
-/// undoes an earlier fall, and how far the day on its lower side lies below what the other factors give. So a dilution shows at both its ends.</summary>
+/// <summary>Finds an hour at which the level changes and stays changed (P31). Three terms are summed, each in its standard errors: how sharp the edge is,
+/// whether it undoes an earlier fall, and how far the day on its lower side is below what the other factors predict. So a dilution is detected at both
+/// ends.</summary>
 internal static class ChangePoints
 {
     private const int Brief = 3,
         DaysBeside = 3;
 
-    // The lower side speaks for an edge, or against it, by no more widths.
+    // Bounds, in band widths, on how much the lower side counts for or against an edge.
     private const double MaxFor = 5,
         MaxAgainst = -2;
 
@@ -36,7 +37,7 @@ internal static class ChangePoints
                     score,
                     pattern["z"],
                     $"{course.Hour(at):M月d日H时}起水平由{course.Show(before)}变为{course.Show(after)}，按此前的规律和其他因子不能解释",
-                    // The rise that ends a dilution tells of low values too.
+                    // The rise that ends a dilution also indicates low values.
                     shift.Size < 0
                         || undone > shift.Score / 2
                 );
@@ -47,7 +48,7 @@ internal static class ChangePoints
     internal static (double Before, double After) Levels(Course course, int at, int end) =>
         (Robust.Median(course.Between(at - Shift.Echoes, at)), Robust.Median(course.Between(at, Math.Min(end, at + Shift.Echoes))));
 
-    // The factor's own level has made most of the way, beyond what the time of day brings about, and this is not the way back from an outlier.
+    // Whether the factor's own level accounts for most of the shift, beyond the effect of the time of day, and the shift is not a return from an outlier.
     private static bool IsEdge(Forecast forecast, Shift shift, Pattern pattern)
     {
         var (habit, at) = (forecast.Habit, shift.From);
@@ -57,7 +58,7 @@ internal static class ChangePoints
             && Enumerable.Range(at - Brief, Brief).Max(from => Shift.Fit(forecast, from, at).Evidence) < Shift.Fit(forecast, at, null).Evidence;
     }
 
-    // Score of the plainest fall of about the same size in the days before a rise.
+    // Score of the clearest fall of about the same size in the days before a rise.
     private static double Undone(Forecast forecast, Shift rise, Pattern pattern) =>
         (
             from at in Shift.Beginnings(forecast, rise.From - pattern.Count("window"), rise.From - Shift.Echoes, pattern["band"])

@@ -1,14 +1,15 @@
 namespace Qingjian.Judgement.Patterns.LearnedModels;
 
-/// <summary>A day's level that parts from the other factors (P30; regression-adjusted variables, Hawkins 1991).</summary>
+/// <summary>Finds a day whose level deviates from what the other factors predict (P30; regression-adjusted variables, Hawkins 1991).</summary>
 internal static class Departures
 {
     private const int UsualDays = 14;
 
-    // A fault of one factor shows in the residuals of all that lean on it. Whoever is named has made this share of the way itself.
+    // A fault of one factor shows in the residuals of all factors predicted from it. A factor is reported only if its own level accounts for this share of the
+    // deviation.
     private const double OwnShare = 0.2;
 
-    /// <summary>Widths from which a rise is a hit. pH has no harmless side.</summary>
+    /// <summary>The deviation, in band widths, from which a rise is a hit. For pH neither direction is harmless.</summary>
     internal static decimal Rise(Course course, Pattern pattern) => pattern[course.PerUnit is null ? "rise_z" : "z"];
 
     internal static IEnumerable<PatternHit> In(Relation relation, IReadOnlyDictionary<Habit, Relation> all, PatternRule rule)

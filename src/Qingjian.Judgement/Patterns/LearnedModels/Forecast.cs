@@ -7,7 +7,7 @@ internal sealed class Forecast
     private const int Day = 24,
         ColumnsOfPeer = 3;
 
-    // Share of the usual error, and of what the other factors explain, below which no width falls.
+    // The minimum band width, as a share of the usual error and of the change that the other factors explain.
     private const double Narrowest = 0.3;
 
     private readonly double[] slopes;
@@ -16,7 +16,7 @@ internal sealed class Forecast
     {
         Habit = habit;
         var (today, count, peers) = (habit.Today, habit.News.Length, habit.Peers(all, each => each.News));
-        // With their past too, for a factor that has left the others usually comes back to them.
+        // Earlier values of the other factors are included too, because a factor that has diverged from them usually returns.
         var others = peers.SelectMany(peer => new[] { peer.Carried, [double.NaN, .. peer.Carried.AsSpan(..^1)], Robust.MeansBefore(peer.Carried, Day, 1) });
         (slopes, var fitted) = Robust.Regress(habit.Levels, [.. habit.Lags, .. others], today);
         Errors = new double[count];
@@ -48,7 +48,7 @@ internal sealed class Forecast
             if (at < today)
                 scores[at] = Errors[at] / Widths[at];
         }
-        // As wide as the outlet's own wild hours ask: 19 of 20 lay within two widths. What few days teach is too narrow.
+        // Widens the band until 19 of 20 of the outlet's past hours are within two widths, and further for a short history, which gives too narrow a band.
         var tail = Math.Max(Robust.Within(scores, 0.95) / 2, 1) * (1 + 2.0 * Day / today);
         for (var at = 0; at < count; at++)
             Widths[at] *= tail;
@@ -60,13 +60,13 @@ internal sealed class Forecast
     /// <summary>Level less forecast.</summary>
     internal double[] Errors { get; }
 
-    /// <summary>What an error of the hour is measured in.</summary>
+    /// <summary>The band width of each hour, the unit in which its error is measured.</summary>
     internal double[] Widths { get; }
 
-    /// <summary>The width of a middling hour.</summary>
+    /// <summary>The band width of a typical hour.</summary>
     internal double Usual { get; }
 
-    /// <summary>How much of a step of the level is still an error so many hours after it.</summary>
+    /// <summary>The share of a level step that still shows as forecast error the given number of hours later.</summary>
     internal double Echo(int hours) => hours < 0 ? 0 : 1 - (hours >= 1 ? slopes[0] : 0) - (hours >= 2 ? slopes[1] : 0) - slopes[2] * Math.Min(hours, Day) / Day;
 
     /// <summary>Mean error of some hours in widths, no hour counting more than four; about 0.75 as a rule, and 1 where there is none.</summary>

@@ -1,10 +1,10 @@
 namespace Qingjian.Judgement.Patterns.LearnedModels;
 
-/// <summary>What a factor usually does by itself: its course over the day, and how an hour follows from the last two and from the day before it (a
-/// heterogeneous autoregression, Corsi 2009). Reckoned in logarithms, where a dilution is a step of the same size at every level.</summary>
+/// <summary>The usual behaviour of one factor alone: its daily cycle, and how an hour follows from the last two hours and from the previous day (a
+/// heterogeneous autoregression, Corsi 2009). Calculated in logarithms, where a dilution is a step of the same size at every level.</summary>
 internal sealed class Habit
 {
-    /// <summary>Hours after which a value no longer speaks of the next.</summary>
+    /// <summary>Hours after which a value no longer predicts the next value.</summary>
     internal const int LongestGap = 4;
 
     private const int Day = 24,
@@ -13,7 +13,7 @@ internal sealed class Habit
 
     private readonly double[] daily = new double[Day];
 
-    // Keeps the logarithm of small values from running wild; NaN for a factor that goes below zero, which is taken as it is.
+    // Added before taking the logarithm, to keep it stable for small values; NaN for a factor that goes below zero, whose values are used unchanged.
     private readonly double offset;
     private readonly double? margin;
 
@@ -37,26 +37,26 @@ internal sealed class Habit
 
     internal Course Course { get; }
 
-    /// <summary>First hour of the day that is judged; those before it teach.</summary>
+    /// <summary>First hour of the judged day; the earlier hours are the training data.</summary>
     internal int Today { get; }
     internal double Resolution { get; }
 
-    /// <summary>Logarithms without the usual course of the day.</summary>
+    /// <summary>Logarithms of the values, without the usual daily cycle.</summary>
     internal double[] Levels { get; }
 
-    /// <summary>The same with each gap filled by the hour before it.</summary>
+    /// <summary>The levels, with each gap filled from the previous hour.</summary>
     internal double[] Carried { get; }
 
     /// <summary>For each hour the last level, the one before it and the mean of the last day.</summary>
     internal double[][] Lags { get; }
 
-    /// <summary>What of each hour did not follow from those before.</summary>
+    /// <summary>The innovations: the part of each hour's level that the earlier hours did not predict.</summary>
     internal double[] News { get; }
 
-    /// <summary>Usual size of the news.</summary>
+    /// <summary>Usual size of the innovations.</summary>
     internal double Noise { get; }
 
-    /// <summary>Of those factors that have enough hours before the day.</summary>
+    /// <summary>Builds a model for each factor that has enough hours before the day.</summary>
     internal static List<Habit> Of(IReadOnlyList<Course> courses, DateTime day, Learning learning) =>
         [
             .. from course in courses
@@ -68,28 +68,28 @@ internal sealed class Habit
             select habit,
         ];
 
-    /// <summary>The other factors that go with this one most closely.</summary>
+    /// <summary>The other factors that correlate most closely with this factor.</summary>
     internal List<Habit> Peers(IEnumerable<Habit> all, Func<Habit, double[]> by) =>
         [
             .. all.Where(other => other != this)
                 .Select(other => (Other: other, Close: Math.Abs(Robust.Correlation(by(this).AsSpan(0, Today), by(other).AsSpan(0, Today)))))
-                // One signal under two names explains nothing.
+                // Skips a factor that is the same signal under another name, because it explains nothing.
                 .Where(each => each.Close < 0.9999)
                 .OrderByDescending(each => each.Close)
                 .Take(MaxPeers)
                 .Select(each => each.Other),
         ];
 
-    /// <summary>The value that a level means in an hour.</summary>
+    /// <summary>Converts a level back to a value in the given hour.</summary>
     internal double ValueOf(double level, int at) => ValueOf(level + Daily(at));
 
-    /// <summary>The same over a whole day.</summary>
+    /// <summary>Converts a level back to a value, without the effect of the time of day.</summary>
     internal double ValueOf(double level) => level / Course.PerUnit ?? (double.IsNaN(offset) ? level : Math.Max(0, Math.Exp(level) - offset));
 
     /// <summary>One step of the instrument around a value, as a difference of levels.</summary>
     internal double Grain(double value) => Resolution * Course.PerUnit ?? (double.IsNaN(offset) ? Resolution : Resolution / (Math.Max(value, 0) + offset));
 
-    /// <summary>By what share of the greater two levels differ. Next to nothing is not far from twice as much.</summary>
+    /// <summary>The difference between two levels as a share of the greater. A value near zero counts as close to its double.</summary>
     internal double Apart(double one, double other) =>
         double.IsNaN(offset) ? Math.Abs(one - other) / Math.Max(Math.Abs(one), Math.Abs(other)) : 1 - Math.Exp(-Math.Abs(one - other));
 
@@ -98,7 +98,8 @@ internal sealed class Habit
 
     internal double Logged(double value) => value * Course.PerUnit ?? (double.IsNaN(offset) ? value : Math.Log(Math.Max(value, 0) + offset));
 
-    /// <summary>The levels that the hours before one have shown, with the margin of the version. Of other levels nothing was learnt.</summary>
+    /// <summary>The range of the levels before the given hour, widened by the rule version's margin. The model has learnt nothing about levels outside
+    /// it.</summary>
     internal (double Low, double High) Range(int until)
     {
         if (margin is not { } share)
@@ -107,7 +108,7 @@ internal sealed class Habit
         return (low - share * (high - low), high + share * (high - low));
     }
 
-    // Hours that stand still teach nothing, and other patterns speak of them.
+    // Excludes runs of constant values, which are useless for training and are reported by other patterns.
     private void LeaveOutFrozen()
     {
         var values = Course.Values;

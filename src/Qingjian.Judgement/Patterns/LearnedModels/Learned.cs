@@ -2,8 +2,8 @@ using Qingjian.Judgement.Patterns.LongTerm;
 
 namespace Qingjian.Judgement.Patterns.LearnedModels;
 
-/// <summary>The models that learn what is usual for an outlet from its own past. Each day is judged as it was known when it ended, by what the days before it
-/// taught, so a look over many days finds what the nights found one by one. Nothing is kept between two looks.</summary>
+/// <summary>The models that learn what is usual for an outlet from its own past. Each day is judged with the data known at its end, by models trained on the
+/// earlier days, so one run over many days finds what the nightly runs found. Nothing is stored between runs.</summary>
 internal static class Learned
 {
     internal static IEnumerable<PatternHit> In(IReadOnlyList<Course> courses, DateTime from, PatternRule rule)

@@ -7,7 +7,7 @@ internal sealed class Lows
     private const int Day = 24,
         Week = 7;
 
-    // No analyser holds its level better.
+    // The minimum width: no analyser is more stable than this.
     private const double Narrowest = 0.03;
 
     private readonly Habit habit;
@@ -41,7 +41,7 @@ internal sealed class Lows
         var (lows, course) = (new Lows(habit, pattern), habit.Course);
         var (low, min) = (Robust.Quantile(course.Values.AsSpan(habit.Today), (double)pattern["share"]), lows.Below((double)pattern["z"]));
         var hours = Enumerable.Range(habit.Today, course.Values.Length - habit.Today).Where(at => course.Values[at] <= min).ToList();
-        // Zeros of a concentration are the matter of P01.
+        // Zero concentrations are left to P01.
         if (low <= 0 && course.Factor != Course.WaterFlow)
             yield break;
         if (lows.Score >= (double)pattern["z"] && hours.Count > 0 && course.Differ(low, lows.Below(0), pattern["level_change"]))

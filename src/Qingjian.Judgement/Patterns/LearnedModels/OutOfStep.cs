@@ -1,15 +1,15 @@
 namespace Qingjian.Judgement.Patterns.LearnedModels;
 
-/// <summary>A factor that no longer rises and falls with the others and the time of day (P34), whatever its level: values from another time or place, or made
-/// up. A cumulative sum (Page 1954) of how much likelier each move is alone than with them.</summary>
+/// <summary>A factor that no longer rises and falls with the other factors and the time of day (P34), whatever its level: values from another time or place, or
+/// made up. Uses a cumulative sum (Page 1954) of how much likelier each move is if the factor is independent of them.</summary>
 internal static class OutOfStep
 {
     private const int Lately = 8;
 
-    // Calm hours are likely around one level too; this share of the usual width bounds what mere calm can prove.
+    // Honest calm hours also scatter around one level; this share of the usual width limits the evidence that calm alone gives.
     private const double Calmest = 0.6;
 
-    // No single hour decides.
+    // Caps the evidence of one hour, so that no single hour decides.
     private const double MaxOfHour = 2;
 
     // Share of an expected move by which it may well be wrong.
@@ -26,7 +26,7 @@ internal static class OutOfStep
         {
             var hour = Enumerable.Range(0, own.Count).MaxBy(each => own[each].Sum);
             var ((from, sum), until) = (own[hour], habit.Today + hour + 1);
-            // Whoever leans on the factor loses step too, but less.
+            // Factors predicted from this factor also fall out of step, but less, so only the highest sum is reported.
             if (sum >= (double)pattern["evidence"] && !relations[habit].Peers.Any(peer => sums.GetValueOrDefault(peer)?[hour].Sum > sum))
                 yield return habit.Course.Hit(
                     pattern,
@@ -56,7 +56,7 @@ internal static class OutOfStep
         return sums;
     }
 
-    // Of each hour, for two ways to be alone: the factor wanders by itself, or it scatters around one level as random numbers do.
+    // The evidence of each hour for two kinds of independence: the factor wanders by itself, or it scatters around one level as random numbers do.
     private static double[][] Evidence(Forecast forecast, IReadOnlyList<Habit> peers)
     {
         var (habit, today) = (forecast.Habit, forecast.Habit.Today);
@@ -87,7 +87,7 @@ internal static class OutOfStep
         return double.IsNaN(ratio) ? 0 : Math.Clamp(ratio, -MaxOfHour, MaxOfHour);
     }
 
-    // From each value of a factor to its next, which may be some hours later.
+    // The change from each value of a factor to its next value, which may be some hours later.
     private static double[] Moves(Habit habit, Func<int, double> level)
     {
         var (moves, last) = (new double[habit.Levels.Length], -Habit.LongestGap - 1);

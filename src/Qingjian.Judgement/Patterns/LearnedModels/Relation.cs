@@ -1,32 +1,32 @@
 namespace Qingjian.Judgement.Patterns.LearnedModels;
 
-/// <summary>The level that other factors give to one, and how far its days have usually lain from that. Without others it is the factor's own usual
-/// level.</summary>
+/// <summary>The level of a factor as predicted from other factors, and how far its days usually deviate from that. Without other factors it is the factor's own
+/// usual level.</summary>
 internal sealed class Relation
 {
-    /// <summary>Hours of which a level is the median.</summary>
+    /// <summary>Length in hours of the window whose median is a level.</summary>
     internal const int Hours = 24;
 
     private const int RecentDays = 21;
 
-    // No analyser holds its level better.
+    // The minimum width: no analyser is more stable than this.
     private const double Narrowest = 0.02;
 
     internal Relation(Habit habit, IReadOnlyList<Habit> all)
     {
         Habit = habit;
-        // What began yesterday must not teach.
+        // Training ends a day early, so that an anomaly that began yesterday is not learnt.
         var learn = habit.Today - Hours;
         bool Present(Habit other) => Robust.Known(other.Levels.AsSpan(habit.Today)) * 3 >= habit.Levels.Length - habit.Today;
         Peers = habit.Peers(all.Where(Present), each => each.Levels);
         Residuals = Unexplained(WithoutStrayDays(Unexplained(habit.Levels, learn)), learn);
         LeaveOutUnlearnt(learn);
         var means = Robust.MeansBefore(Residuals, Hours - 1, 0);
-        // Relations wander with the seasons: the last weeks say where the middle is.
+        // Relations drift with the seasons, so the residuals are centred on the last weeks.
         var middle = Robust.Median(means, habit.Today - RecentDays * Hours, learn);
         for (var at = 0; at < Residuals.Length; at++)
             Residuals[at] -= middle;
-        // How far days lie from all others, which stray weeks blow up, and from the day before, which knows nothing of slow swings.
+        // Averages two spreads: of days from all other days, which stray weeks inflate, and of days from the previous day, which misses slow swings.
         var (past, moves) = (means[..habit.Today], new double[learn]);
         for (var at = 0; at < learn; at++)
             moves[at] = past[at + Hours] - past[at];
@@ -36,16 +36,16 @@ internal sealed class Relation
     internal Habit Habit { get; }
     internal IReadOnlyList<Habit> Peers { get; }
 
-    /// <summary>Level of each hour less what the others say of it.</summary>
+    /// <summary>The level of each hour minus the level predicted from the other factors.</summary>
     internal double[] Residuals { get; }
 
-    /// <summary>What the residuals of a day are measured in.</summary>
+    /// <summary>The usual spread of a day's residuals, the unit in which they are measured.</summary>
     internal double Width { get; }
 
-    /// <summary>By how many widths the hours up to one lie above what is expected.</summary>
+    /// <summary>By how many widths the window ending at the given hour is above the expected level.</summary>
     internal double Score(int at) => Off(at) / Width;
 
-    /// <summary>The hour, of those up to one, from which on the residuals lay nearer to their median than to what is expected.</summary>
+    /// <summary>The hour, in the window ending at the given hour, from which the residuals were nearer to their median than to the expected level.</summary>
     internal int Onset(int at)
     {
         var (onset, sum, max, off) = (at, 0.0, double.NegativeInfinity, Off(at));
@@ -58,16 +58,16 @@ internal sealed class Relation
         return onset;
     }
 
-    /// <summary>Level of the hours up to one.</summary>
+    /// <summary>The median level of the window ending at the given hour.</summary>
     internal double Level(int at) => Robust.Median(Habit.Levels, at + 1 - Hours, at + 1);
 
-    /// <summary>The value that this level means.</summary>
+    /// <summary>The window's median level, converted to a value.</summary>
     internal double Actual(int at) => Habit.ValueOf(Level(at));
 
-    /// <summary>The value of those hours that lies so many widths from the expected one.</summary>
+    /// <summary>The value for the window that is the given number of widths from the expected value.</summary>
     internal double Expected(int at, double widths = 0) => Habit.ValueOf(Level(at) - Off(at) + widths * Width);
 
-    /// <summary>The value that the others and the time of day give to one hour.</summary>
+    /// <summary>The value predicted for one hour from the other factors and the time of day.</summary>
     internal double Hourly(int at) => Habit.ValueOf(Habit.Levels[at] - Residuals[at], at);
 
     private double Off(int at) => Residuals.AsSpan(at + 1 - Hours, Hours) is var day && Robust.Known(day) * 3 >= Hours ? Robust.Median(day) : double.NaN;
@@ -80,7 +80,7 @@ internal sealed class Relation
         return fitted;
     }
 
-    // A regression says nothing of hours in which another factor, or what follows from it, lies where it never lay before.
+    // Excludes hours in which another factor, or the predicted level, is outside the learnt range, where the regression is not valid.
     private void LeaveOutUnlearnt(int learn)
     {
         foreach (var each in Peers.Append(Habit))
@@ -92,7 +92,7 @@ internal sealed class Relation
         }
     }
 
-    // Days that were diluted before would bend the regression their way.
+    // Excludes stray days, because earlier dilutions would bias the regression.
     private double[] WithoutStrayDays(double[] residuals)
     {
         var (means, levels) = (Robust.MeansBefore(residuals, Hours - 1, 0), Habit.Levels.ToArray());

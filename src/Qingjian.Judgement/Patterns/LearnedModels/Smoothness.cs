@@ -4,7 +4,7 @@ namespace Qingjian.Judgement.Patterns.LearnedModels;
 /// calmest stretches of the past at the same level.</summary>
 internal static class Smoothness
 {
-    // Next to nothing is smooth by nature.
+    // Values near zero are naturally smooth, so levels up to this many instrument steps are skipped.
     private const int FloorSteps = 5;
 
     internal static IEnumerable<PatternHit> In(Habit habit, PatternRule rule)
@@ -40,7 +40,7 @@ internal static class Smoothness
         }
     }
 
-    // Of the third of all stretches that lay nearest to a level, the calm ones.
+    // The roughness of the calm stretches among the third of all stretches that were nearest to a level.
     private static double Calm(ReadOnlySpan<double> rough, double[] levels, double level)
     {
         var (near, alike) = (Robust.Within(levels.AsSpan(0, rough.Length), 0.33, level), rough.ToArray());

@@ -5,7 +5,7 @@ namespace Qingjian.Judgement.Patterns.LongTerm;
 /// <summary>A stretch of the factor's own past that comes again scaled, raised or with a little noise (P38), which P13 does not see.</summary>
 internal static class AlteredCopies
 {
-    // A timetable fits many earlier stretches and a copy fits one, so the best fit is held against the one of this rank.
+    // A regular timetable fits many earlier stretches and a copy fits only one, so the best fit is compared with the fit of this rank.
     private const int Rival = 5;
 
     internal static PatternHit? In(Habit habit, Pattern pattern)

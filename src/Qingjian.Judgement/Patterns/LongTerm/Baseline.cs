@@ -24,7 +24,7 @@ internal sealed class Baseline
 
     internal Habit Habit { get; }
 
-    /// <summary>The hours before this one teach.</summary>
+    /// <summary>The end of the training data: the regression is fitted to the hours before this index.</summary>
     internal int Learnt { get; }
 
     /// <summary>What a statistic of these residuals is multiplied by.</summary>
@@ -39,7 +39,7 @@ internal sealed class Baseline
         return until < habit.Today && Robust.Known(habit.Levels.AsSpan(0, until)) >= Week / 2 ? until : null;
     }
 
-    /// <summary>One against all factors, and one without the other pollutants, because a diluted sample lowers them all.</summary>
+    /// <summary>Builds one baseline against all factors, and one without the other pollutants, because a diluted sample lowers them all.</summary>
     internal static List<Baseline> Of(Habit habit, IReadOnlyList<Habit> all)
     {
         if (LearntUntil(habit) is not { } learnt)
@@ -61,7 +61,7 @@ internal sealed class Baseline
         return Robust.Known(hours) * 5 >= hours.Length ? Robust.Median(hours) : double.NaN;
     }
 
-    // The floor of an analyser is a level too. Zeros are the matter of P01.
+    // Restores the constant hours, because the floor of an analyser is a level too. Zeros are left to P01.
     private static double[] WithStandstills(Habit habit)
     {
         var (levels, values) = (habit.Levels.ToArray(), habit.Course.Values);
@@ -71,7 +71,7 @@ internal sealed class Baseline
         return levels;
     }
 
-    // Hours outside the learnt range are not judged. But more water than ever is what a dilution looks like, so it counts as the most that was learnt.
+    // Hours outside the learnt range are not judged. A water flow above the range is typical of dilution, however, so it is capped at the learnt maximum.
     private double[] WithinRange(Habit peer)
     {
         var (low, high) = peer.Range(Learnt);

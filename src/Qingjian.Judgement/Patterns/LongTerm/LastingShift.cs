@@ -9,16 +9,16 @@ internal sealed class LastingShift
     private const int Day = 24,
         SlopeEvery = 12;
 
-    // The factor has made this share of the way itself; it is not merely that another one moved.
+    // The factor's own level must account for this share of the shift, so that a move of another factor alone is no hit.
     private const double OwnShare = 0.3;
 
-    // Honest levels slide more often than they jump, so a slope has to be so many times as plain.
+    // Honest levels slide more often than they jump, so a slope needs this many times the evidence of a step.
     private const double Gradual = 1.2;
 
-    // What is left in each hour of a gap of the last residual before it.
+    // The share of the last residual that is carried into each further hour of a gap.
     private const double Fading = 0.98;
 
-    // The autoregression looks at the means of so many hours before.
+    // The lengths in hours of the earlier windows whose means the autoregression uses.
     private static readonly int[] Memories = [1, 6, Day, 7 * Day];
 
     private readonly Baseline baseline;
@@ -109,7 +109,7 @@ internal sealed class LastingShift
         }
     }
 
-    // A slope is a row of small steps, so what it leaves in the errors is the running mean of what a step leaves.
+    // A slope is a series of small steps, so its effect on the errors is the running mean of a step's effect.
     private (double Size, double Error) Fit(int from, int until, int slope)
     {
         var (product, square, steps) = (0.0, 0.0, 0.0);

@@ -20,7 +20,7 @@ internal static class LostPeaks
         var (course, hours, end) = (habit.Course, pattern.Count("hours"), habit.Levels.Length);
         if (Course.IsOperating(course.Factor) || Baseline.LearntUntil(habit) is not { } learnt)
             return null;
-        // Hours that stand still are the matter of P02 and P26.
+        // Hours with constant values are left to P02 and P26.
         double[] values = [.. course.Values.Zip(habit.Levels, (value, level) => double.IsNaN(level) ? level : value)];
         var min = Math.Max(Every, 0.75 * hours * Robust.Known(values) / end);
         double At(int until, double share) =>

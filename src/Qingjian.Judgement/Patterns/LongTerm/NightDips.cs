@@ -1,7 +1,7 @@
 namespace Qingjian.Judgement.Patterns.LongTerm;
 
-/// <summary>Values that fall in the evening and come back in the morning, night after night, as they did not before (P36). Each night is held against the
-/// hours on both its sides, so the wandering of the level from day to day drops out.</summary>
+/// <summary>Values that fall in the evening and come back in the morning, night after night, as they did not before (P36). Each night is compared with the
+/// hours on both its sides, so day-to-day drift of the level cancels out.</summary>
 internal static class NightDips
 {
     private const int Day = 24,
@@ -44,7 +44,7 @@ internal static class NightDips
                 var (from, until) = (first + fall, first + rise);
                 var depths = Depths(residuals, from, until, nights, learnt)[^count..];
                 size = Math.Min(size, Uneven * Robust.Quantile(depths, 0.3));
-                // The first and the last night belong to it, and the factor dips itself rather than another one peaks.
+                // The first and the last night must dip too, and the dip must be in this factor rather than a peak in another.
                 if (!(size / width > best && depths[0] > 0 && depths[^1] > Robust.Median(depths) / 3))
                     continue;
                 if (!(Robust.Median(Depths(habit.Levels, from, until, nights, learnt).AsSpan(^count..)) > size / 3))

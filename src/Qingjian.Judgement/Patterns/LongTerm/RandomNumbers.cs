@@ -2,7 +2,7 @@ using Qingjian.Judgement.Patterns.LearnedModels;
 
 namespace Qingjian.Judgement.Patterns.LongTerm;
 
-/// <summary>Days on which a value says nothing of the next, in a factor whose values always did (P39). Real processes change gradually.</summary>
+/// <summary>Days on which successive values are uncorrelated, in a factor whose values were always correlated (P39). Real processes change gradually.</summary>
 internal static class RandomNumbers
 {
     private const int Every = 12,
@@ -28,7 +28,7 @@ internal static class RandomNumbers
 
     private static string Show(double memory) => FindPatterns.Show(Robust.Kept(Math.Tanh(memory)), 2);
 
-    // Fisher's z of the correlation of each value with the next. Spikes are cut back first, since one of them would hide all memory.
+    // Fisher's z of the correlation of each value with the next. Spikes are clipped first, because a single spike would hide the correlation.
     private static double Memory(ReadOnlySpan<double> hours, Pattern pattern)
     {
         var (low, high) = (Robust.Quantile(hours, 0.1), Robust.Quantile(hours, 0.9));

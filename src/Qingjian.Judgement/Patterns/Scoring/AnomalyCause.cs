@@ -9,12 +9,12 @@ public enum AnomalyKind
     [Label("疑似人为干预", Tone.Orange)]
     Tampering = 1,
 
-    /// <summary>Something is broken or badly kept, which the plant is asked about.</summary>
+    /// <summary>Equipment is broken or badly maintained; the plant is asked about it.</summary>
     [Label("运维问题")]
     Maintenance = 2,
 }
 
-/// <summary>What several checks are signs of. The hits of one outlet and cause make one matter.</summary>
+/// <summary>A cause that several checks indicate. The hits of one outlet and cause make one matter.</summary>
 /// <param name="Code">Stable, in lower case.</param>
 /// <param name="Name">Chinese.</param>
 /// <param name="Kind">Tampering or maintenance.</param>
@@ -24,7 +24,7 @@ public sealed record AnomalyCause(string Code, string Name, AnomalyKind Kind, IR
     /// <summary>The one cause of all checks in a version that names no causes.</summary>
     public static AnomalyCause Any { get; } = new("any", "数据异常", AnomalyKind.Tampering, []);
 
-    /// <summary>What to ask the plant, Chinese. It tells no threshold.</summary>
+    /// <summary>The question to the plant, in Chinese. It reveals no threshold.</summary>
     public string Ask { get; init; } = "请核对该时段的生产、治理和运维记录，说明数据异常的原因。";
 
     /// <summary>Hours of one factor from which a matter of maintenance may become a clue; null when it never does by itself.</summary>

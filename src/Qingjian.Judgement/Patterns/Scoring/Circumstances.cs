@@ -1,6 +1,6 @@
 namespace Qingjian.Judgement.Patterns.Scoring;
 
-/// <summary>Gives a hit what the scoring asks of its factor: whether the direction means anything, and how near the limit the values were.</summary>
+/// <summary>Adds the facts that scoring needs to a hit: whether the direction is meaningful, and how near the limit the values were.</summary>
 internal static class Circumstances
 {
     private const int HoursBefore = 14 * 24;

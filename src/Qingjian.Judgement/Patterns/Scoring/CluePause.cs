@@ -4,7 +4,7 @@ namespace Qingjian.Judgement.Patterns.Scoring;
 
 /// <summary>A clue that an outlet has raised.</summary>
 /// <param name="At">When, Beijing clock.</param>
-/// <param name="Hits">Those that it stood on.</param>
+/// <param name="Hits">The hits that the clue was based on.</param>
 public sealed record RaisedClue(DateTime At, IReadOnlyList<PatternHit> Hits);
 
 /// <summary>After a clue an outlet raises no other for the days of the rule, unless the evidence is of another kind or graver.</summary>
@@ -18,8 +18,8 @@ public static class CluePause
     public static bool Holds(IEnumerable<RaisedClue> clues, ScoredMatter matter, DateTime now, PatternRule rule) =>
         Standing(clues, now, rule).Count > 0 && Ended(clues, matter, now, rule) is null;
 
-    /// <summary>Why a matter is a clue although another one stands, in Chinese; null when it is not, or none stands. What began after the last clue has to
-    /// make a clue by itself, and within the days of a score it does not: the visit is still to come, and looks at the whole outlet.</summary>
+    /// <summary>Why a matter is a clue despite a recent clue, in Chinese; null when it is not, or there is no recent clue. The hits that began after the last
+    /// clue must make a clue by themselves. Within the score days they never do, because the visit is still to come and covers the whole outlet.</summary>
     public static string? Ended(IEnumerable<RaisedClue> clues, ScoredMatter matter, DateTime now, PatternRule rule)
     {
         var standing = Standing(clues, now, rule);
@@ -32,7 +32,7 @@ public static class CluePause
             var earlier = standing.SelectMany(clue => ScoreMatters.Of(Like(clue, fresh.Key), clue.At, rule)).Where(each => each.Cause == own.Cause).ToList();
             if (earlier.Count == 0)
                 return "与上一条线索的因子或者现象不同";
-            // The square of what is left to 1 is twice the evidence.
+            // Squaring the distance of a score from 1 corresponds to doubling the evidence.
             var left = 1 - earlier.Max(each => each.Score);
             if (1 - own.Score <= left * left || UsualHits.IsDeeper(fresh.Min(hit => hit.FellTo), earlier.SelectMany(each => each.Hits).Min(hit => hit.FellTo)))
                 return "比上一条线索严重得多";

@@ -15,7 +15,7 @@ public sealed record ScoredMatter(AnomalyCause Cause, decimal Score, bool MayBeC
 /// <summary>The one scoring of hits, for the daily run, the replay and the benchmark.</summary>
 public static class ScoreMatters
 {
-    // A weight and a score of 1 would leave nothing to add to.
+    // Caps weight × score, because a product of 1 would be infinite evidence, to which nothing could be added.
     private const double Surest = 0.9999;
 
     /// <summary>The matters of an outlet, the gravest first. A version without causes gives one matter with its combined score.</summary>

@@ -9,16 +9,16 @@ public enum HitDoubt
     [Label("像是没有标记的停产")]
     Standstill = 1,
 
-    /// <summary>Its factor often falls by itself, and nothing else speaks against this fall.</summary>
+    /// <summary>The factor often falls naturally, and no other signal corroborates the suspicion about this fall.</summary>
     [Label("该因子常会自行下降，负荷、氧含量、用电和其他因子都没有旁证")]
     NoWitness = 2,
 }
 
-/// <summary>How a hit is held against what lies beside its curve.</summary>
+/// <summary>Settings for comparing a hit with the outlet's other signals.</summary>
 /// <param name="IdleShare">At this share of its usual load or less a source stands still.</param>
 /// <param name="DespiteStandstill">The checks that a standstill does not explain.</param>
 /// <param name="Wavering">Factors that often fall by themselves at every plant.</param>
-/// <param name="OwnFalls">A factor that has lain as low so many separate times in the days of learning counts as one of them.</param>
+/// <param name="OwnFalls">A factor that was as low on this many separate occasions in the training days counts as wavering.</param>
 /// <param name="WitnessChange">The share by which another pollutant or the power of the treatment has to fall.</param>
 /// <param name="OxygenRise">The points by which oxygen has to rise.</param>
 public sealed record BesideCurve(
@@ -41,7 +41,7 @@ public sealed record BesideCurve(
         );
 }
 
-/// <summary>Holds the hits of one outlet against its load, oxygen, power and other factors.</summary>
+/// <summary>Compares the hits of one outlet with its load, oxygen, power and other factors.</summary>
 internal sealed class Witnesses(IReadOnlyList<FactorSeries> factors, HashSet<DateTime> stopped, PatternRule rule)
 {
     private const int DaysBefore = 14,

@@ -50,7 +50,7 @@ internal static class ArticleCheck
         );
     }
 
-    /// <summary>The day whose wording of a place is meant: that of the act, unless the law began after it.</summary>
+    /// <summary>The day whose wording of a provision applies: the day of the act, unless the law came into force later.</summary>
     public static DateOnly DayOf(Proof proof, ChargeInLaw charge, Citation place) =>
         new[] { charge.ActOn ?? proof.Day, proof.Shelf.FirstDay(place.Law) ?? DateOnly.MinValue }.Max() is var day
         && proof.Shelf.RepealOf(place.Law) is { } repeal

@@ -61,16 +61,16 @@ internal sealed class ChargeInLaw
     /// <summary>All tiers of the laws on which the penalty rests.</summary>
     public List<MeantTier> OfLaws { get; }
 
-    /// <summary>Those of the cited articles.</summary>
+    /// <summary>The tiers of the cited articles.</summary>
     public List<MeantTier> OfArticles { get; }
 
-    /// <summary>Those of the cited paragraphs and items.</summary>
+    /// <summary>The tiers of the cited paragraphs and items.</summary>
     public List<MeantTier> OfPlaces { get; }
 
-    /// <summary>Those of them that have the cited duty, or all where none has.</summary>
+    /// <summary>The tiers of the cited paragraphs and items that have the cited duty, or all of them if none has.</summary>
     public List<MeantTier> Meant { get; }
 
-    // What the first test that anything meets leaves; everything where nothing meets any.
+    // Returns the tiers that pass the first test that any tier passes; all tiers if no test matches.
     private static List<MeantTier> Narrowed(List<MeantTier> all, params Predicate<MeantTier>[] tests) =>
         tests.Select(all.FindAll).FirstOrDefault(some => some.Count > 0) ?? all;
 }

@@ -2,7 +2,7 @@ using Qingjian.Judgement.Proofreading.Reading;
 
 namespace Qingjian.Judgement.Proofreading.Checks;
 
-/// <summary>Checks that a paper has what the law has it state, and names what no text can show.</summary>
+/// <summary>Checks that a paper states what the law requires, and lists the points that cannot be checked from the text.</summary>
 internal static class ContentCheck
 {
     public static void Run(Proof proof)

@@ -179,7 +179,7 @@ internal static class DayCheck
         );
     }
 
-    // Without the calendar of its year, a last day is known but for its move to a working day.
+    // Without the calendar of its year, the last day is known except for a possible move to a working day.
     private static (DeadlineRule Rule, DateOnly End) LastDay(Proof proof, string key, DateOnly start) =>
         proof.Book.Deadlines.Compute(new(key, start)) switch
         {

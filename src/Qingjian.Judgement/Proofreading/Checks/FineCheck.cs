@@ -3,7 +3,7 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Judgement.Proofreading.Checks;
 
-/// <summary>Holds each fine against the range of its article, its figures against its capitals, and a sum against its parts.</summary>
+/// <summary>Compares each fine with the range of its article, its figures with its capitals, and a sum with its parts.</summary>
 internal static partial class FineCheck
 {
     private const string Point = "罚款是否在法定幅度内";

@@ -81,7 +81,7 @@ internal static class HearingCheck
         var certain = grounds.AreCertain;
         if (!certain)
         {
-            // No text says whose figure holds for a 个体工商户, or whether several fines are added up.
+            // No law says which threshold applies to a 个体工商户, or whether several fines are added up.
             threshold = reading.Form == PartyForm.IndividualBusiness ? area.Person : threshold;
             grounds = HearingGrounds.Find(reading.Others, reading.Fine, reading.Confiscated, threshold, inclusive);
         }

@@ -66,7 +66,7 @@ internal static partial class LawInForceCheck
             ? [quote with { Words = quote.Words is null ? null : Titles.Replace(quote.Words, list => Only(law, list.Value)) }]
             : [];
 
-    /// <summary>The articles that hold for the same act on its day, as a sentence; nothing where the catalogue does not tell.</summary>
+    /// <summary>A sentence naming the articles that applied to the same act on its day, or a general hint where the catalogue does not say.</summary>
     public static string Instead(Proof proof, ChargeInLaw charge)
     {
         var day = charge.ActOn!.Value;

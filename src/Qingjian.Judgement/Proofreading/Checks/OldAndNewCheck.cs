@@ -45,7 +45,7 @@ internal static class OldAndNewCheck
                 )
             )
             .ToList();
-        // The articles may stand for several acts, and one under which the paper is right is enough.
+        // The articles may cover several acts; it is enough that the paper is right for one of them.
         if (outcomes.Exists(each => each.Outcome is null || each.Outcome.Applies == (each.Old ? LawApplied.Old : LawApplied.New)))
         {
             proof.Compared(Point);

@@ -2,7 +2,7 @@ using Qingjian.Judgement.Causes;
 
 namespace Qingjian.Judgement.Proofreading.Checks;
 
-/// <summary>Finds what old forms carry along: repealed rules of procedure, and the numbers that articles had before the 行政处罚法 was revised in 2021.</summary>
+/// <summary>Finds leftovers of old templates: repealed rules of procedure, and the numbers that articles had before the 行政处罚法 was revised in 2021.</summary>
 internal static class ProcedureLawCheck
 {
     private static readonly (int Old, string About, int Now)[] Renumbered =
@@ -62,7 +62,7 @@ internal static class ProcedureLawCheck
         }
     }
 
-    // The present article of that number may be meant as well, as art 32 is beside a plea for a lighter penalty.
+    // The present article with that number may also be meant, as art 32 is next to a plea for a lighter penalty.
     private static Citation? Now(Proof proof, CitedPlaces cited, Citation place)
     {
         var said = proof.Text.After(cited.End, 40, "。;《\n");

@@ -25,7 +25,8 @@ internal sealed class Proof(PaperScan scan, PaperReading reading, Rulebook book,
     public string Division => division;
     public bool IsDecision => reading.Kind == CheckedKind.Decision;
 
-    /// <summary>The day whose law the paper has to meet. One without a date is a draft of today, unless it is cut off or tells of long ago.</summary>
+    /// <summary>The day whose law the paper must comply with. An undated paper counts as a draft of today, unless it is cut off or its last date is over a year
+    /// old.</summary>
     public DateOnly Day =>
         reading.SignedOn ?? (scan.Days.All.MaxBy(each => each.Value)?.Value is { } last && (scan.BreaksOff || last < today.AddYears(-1)) ? last : today);
 
@@ -34,7 +35,7 @@ internal sealed class Proof(PaperScan scan, PaperReading reading, Rulebook book,
 
     public DeadlineTable Limits => book.DeadlinesOn(Day)!;
 
-    /// <summary>Whether the 行政处罚法 whose text is at hand held on the day of the paper. The one before it had other articles and times.</summary>
+    /// <summary>Whether the loaded text of the 行政处罚法 was in force on the day of the paper. The earlier version had other articles and periods.</summary>
     public bool UnderPresentProcedure => shelf.Has(new(PenaltyLaw, 1, null, null), Day) == true;
 
     public static string Yuan(decimal amount) => $"{amount.ToString("#,0.##", CultureInfo.InvariantCulture)}元";
@@ -74,7 +75,7 @@ internal sealed class Proof(PaperScan scan, PaperReading reading, Rulebook book,
 
     public TextStretch Mark<T>(Found<T> found) => Text.Stretch(found.Start, found.End);
 
-    /// <summary>An article with its words on a day, cut down to the sentence or clause that holds some word, or else to the item that is cited.</summary>
+    /// <summary>Quotes an article as worded on a day, shortened to the sentence or clause that contains the focus word, or else to the cited item.</summary>
     public QuotedArticle Quote(Citation place, string? focus = null, DateOnly? on = null)
     {
         var words = shelf.Words(place, on ?? Day);

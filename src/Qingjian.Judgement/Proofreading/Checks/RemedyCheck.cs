@@ -27,7 +27,7 @@ internal static partial class RemedyCheck
         var at = remedies?.End
             ?? proof.Text.SentenceAt(proof.Scan.PlaceOf(nameof(PaperReading.PayWithin))?.Start ?? Math.Max(0, proof.Scan.Operative.End - 1)).End;
         Period(proof, "review_apply", reading.ReviewWithin, nameof(PaperReading.ReviewWithin), Remedies, at);
-        // Where review has to come first, the paper tells only the time that follows it.
+        // Where review has to come first, the paper states only the period for suing after the review.
         if (proof.Day >= LongerTimeToSue && (reading.SueWithin is not null || proof.Scan.Periods.SueAfterReview is null))
             Period(proof, "litigation", reading.SueWithin, nameof(PaperReading.SueWithin), Remedies, at);
         ReviewBody(proof, at);

@@ -11,10 +11,10 @@ internal sealed partial class ChargeReader(FlatText text, IReadOnlyList<CitedPla
         None,
         Duty,
 
-        /// <summary>The penalty rests on it in so many words.</summary>
+        /// <summary>The paper expressly bases the penalty on this citation.</summary>
         Basis,
 
-        /// <summary>It is quoted or named, and stands for the basis where the paper goes on with 依据上述规定.</summary>
+        /// <summary>The citation is only quoted or named. It serves as the basis where the paper continues with 依据上述规定.</summary>
         Named,
     }
 
@@ -39,7 +39,7 @@ internal sealed partial class ChargeReader(FlatText text, IReadOnlyList<CitedPla
     /// <summary>Where the paper first says that a law was broken; the facts stand before it.</summary>
     public int FirstDuty => cited.FirstOrDefault(each => RoleOf(each) == Role.Duty)?.Start ?? (operative.End > 0 ? operative.Start : text.Plain.Length);
 
-    /// <summary>The places as <see cref="Citation"/> reads them, without an article of which a part is cited too.</summary>
+    /// <summary>Formats the places as <see cref="Citation"/> reads them, omitting a whole article when a part of it is cited too.</summary>
     public static string Written(IEnumerable<CitedPlaces> all)
     {
         var places = all.SelectMany(each => each.Places).Where(place => place.Article is > 0 and < 10_000).Distinct().ToList();
@@ -49,7 +49,8 @@ internal sealed partial class ChargeReader(FlatText text, IReadOnlyList<CitedPla
         );
     }
 
-    /// <param name="statedActs">The days that the paper gives for its acts. With one for each sentence on a duty, each of those is a violation.</param>
+    /// <param name="statedActs">The days that the paper gives for its acts. If there is one day for each sentence that cites a duty, each such sentence is a
+    /// separate violation.</param>
     public List<ReadCharge> Read(List<Found<DateOnly>> statedActs)
     {
         var roles = cited.Select(each => (Cited: each, Role: RoleOf(each))).Where(each => each.Role != Role.None).ToList();

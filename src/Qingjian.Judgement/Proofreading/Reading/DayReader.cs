@@ -98,7 +98,7 @@ internal sealed partial class DayReader
     [GeneratedRegex(@"(?:^|(?<![我本])[局厅部]|委员会|政府|章\)|日期:)$")]
     private static partial Regex Signing { get; }
 
-    /// <summary>The day below the text: it stands alone or behind the name of the agency, and nothing is said of it.</summary>
+    /// <summary>The date at the foot of the paper: it stands alone or after the name of the agency, and no sentence continues after it.</summary>
     public Found<DateOnly>? Signed(int after) =>
         All.Find(day =>
             day.Start >= after && Signing.IsMatch(text.Before(day.Start, 8)) && text.After(day.End, 2, "\n") is "" or "抄送" or "附件" or "附:" or "。"
@@ -123,7 +123,7 @@ internal sealed partial class DayReader
     /// <summary>The ends of the acts where the paper states them as such, in their order.</summary>
     public List<Found<DateOnly>> StatedActs() => All.FindAll(day => StatedAct.IsMatch(text.Before(day.Start, 24)) && !Until.IsMatch(text.After(day.End, 1)));
 
-    /// <summary>The last day of the act as far as the facts show one beside the inspection, and whether their words say that it ended then.</summary>
+    /// <summary>The last day of the act, if the facts show one other than the inspection day, and whether they say that the act ended then.</summary>
     public (Found<DateOnly> Day, bool Ended)? Act(int before, Found<DateOnly>? inspected)
     {
         var end = FactsEnd(before);
@@ -133,7 +133,7 @@ internal sealed partial class DayReader
         return (last, Completed.IsMatch(Said(last)));
     }
 
-    /// <summary>For a text that holds only facts: the last day that it gives the act, where its words rule out that the act ended on a given day.</summary>
+    /// <summary>For a text of facts only: the last day that it gives for the act, if its wording rules out that the act ended on the given day.</summary>
     public DateOnly? Against(DateOnly ended)
     {
         var end = text.Plain.Length;

@@ -7,10 +7,8 @@ namespace Qingjian.Judgement.Proofreading.Reading;
 /// <summary>A value with the place in <see cref="FlatText.Plain"/> at which it was read.</summary>
 internal sealed record Found<T>(T Value, int Start, int End);
 
-/// <summary>
-/// A paper in one writing: half-width signs, no gaps, no line breaks that only the width of a page made, and long quotations blanked, because the amounts
-/// and articles in a quoted statute are not the paper's own. Every place can be found again in the text as it came.
-/// </summary>
+/// <summary>The normalised text of a paper: half-width characters, no spaces, no line breaks caused only by the page width, and long quotations blanked,
+/// because the amounts and articles in a quoted statute are not the paper's own. Every position can be mapped back to the original text.</summary>
 internal sealed partial class FlatText
 {
     private const char Blank = '□';
@@ -57,7 +55,7 @@ internal sealed partial class FlatText
     /// <summary>The text with its quotations.</summary>
     public string Whole { get; }
 
-    /// <summary>The text that is read.</summary>
+    /// <summary>The text with long quotations blanked, which is what the readers search.</summary>
     public string Plain { get; }
 
     public IEnumerable<Found<string>> Sentences => sentenceStarts.Where(start => start < Plain.Length).Select(SentenceAt);
@@ -68,7 +66,7 @@ internal sealed partial class FlatText
     [GeneratedRegex("^.(?:处以?)?罚款")]
     private static partial Regex Imposes { get; }
 
-    // (2018年修正) would part a law from its article.
+    // Matches a remark such as (2018年修正), which would separate a law from its article.
     [GeneratedRegex(@"(?<=》)\([^()《\n]{1,40}\)(?=第)|(?<=法|法典|条例)\([^()\n]{0,16}(?:修[正订改]|年版?)\)(?=》)")]
     private static partial Regex Edition { get; }
 
@@ -78,7 +76,7 @@ internal sealed partial class FlatText
     [GeneratedRegex(@"(?:[。:;]”?|[书号])$|^[一二三四五六七八九十]{1,2}、|^[\u4e00-\u9fff()/]{2,12}:[^,。]*$")]
     private static partial Regex Closing { get; }
 
-    /// <summary>The sentence or line in which a position lies, with its last sign.</summary>
+    /// <summary>The sentence or line that contains a position, with its closing character.</summary>
     public Found<string> SentenceAt(int position)
     {
         var found = Array.BinarySearch(sentenceStarts, position);
@@ -87,14 +85,14 @@ internal sealed partial class FlatText
         return new(Plain[start..end], start, end);
     }
 
-    /// <summary>At most so many characters before a position, back to the last of some signs.</summary>
+    /// <summary>Up to the given number of characters before a position, back to the last stop character.</summary>
     public string Before(int position, int max, string stops = "。\n")
     {
         var words = Plain.AsSpan(Math.Max(0, position - max)..position);
         return words[(words.LastIndexOfAny(stops) + 1)..].ToString();
     }
 
-    /// <summary>At most so many characters from a position, up to the first of some signs.</summary>
+    /// <summary>Up to the given number of characters from a position, as far as the first stop character.</summary>
     public string After(int position, int max, string stops = "。\n")
     {
         var words = Plain.AsSpan(position, Math.Min(max, Plain.Length - position));
@@ -103,15 +101,15 @@ internal sealed partial class FlatText
 
     public bool Has(string words) => Plain.Contains(words, StringComparison.Ordinal);
 
-    /// <summary>Where a piece stands in the text as it came.</summary>
+    /// <summary>Maps a range to the original text.</summary>
     public TextStretch Stretch(int start, int end) => new(origins[start], origins[end - 1] + 1);
 
-    /// <summary>The position in the text as it came that follows the character before a position.</summary>
+    /// <summary>The position in the original text that follows the character before a position.</summary>
     public int Behind(int position) => position == 0 ? 0 : origins[position - 1] + (Plain[position - 1] == '\n' ? 0 : 1);
 
     private static bool RunsOn(string line, string next) => line.Length >= ShortestFullLine && !Closing.IsMatch(line) && !Opening.IsMatch(next);
 
-    // One gap stays between two figures, which would otherwise become one.
+    // The indexes of the characters to keep. One space stays between two numbers, which would otherwise merge.
     private static List<int> Kept(string line)
     {
         var (kept, gap) = (new List<int>(), -1);

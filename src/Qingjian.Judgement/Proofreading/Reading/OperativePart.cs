@@ -35,7 +35,7 @@ internal sealed partial class OperativePart
 
     public List<Found<ReadAmount>> Fines { get; }
 
-    /// <summary>The kinds beside the fine.</summary>
+    /// <summary>The kinds of penalty besides the fine.</summary>
     public List<string> Others { get; }
 
     /// <summary>The largest amount of unlawful gains that it confiscates.</summary>
@@ -72,7 +72,7 @@ internal sealed partial class OperativePart
     [GeneratedRegex("没收[^,;罚]{0,12}违法所得(?:[合共总]?计|人民币|金额|为|[:,(¥￥])*$")]
     private static partial Regex Gains { get; }
 
-    /// <summary>The single fines. One that is followed by another in the same breath is only a step to that one, as in 罚款10万元,从轻后罚款8万元.</summary>
+    /// <summary>The single fines. A fine directly followed by another is only an intermediate amount and is left out, as in 罚款10万元,从轻后罚款8万元.</summary>
     public List<decimal> Listed()
     {
         var single = Fines.FindAll(fine => !fine.Value.IsTotal);

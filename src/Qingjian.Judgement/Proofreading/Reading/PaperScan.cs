@@ -42,7 +42,7 @@ internal sealed partial class PaperScan
     public PeriodReader Periods { get; }
     public PaperReading Reading { get; }
 
-    /// <summary>The text breaks off, so that what it lacks may stand in the rest.</summary>
+    /// <summary>Whether the text is cut off, so that anything missing may be in the lost part.</summary>
     public bool BreaksOff => Reading.SignedOn is null && (Operative.End == 0 || !Ending.IsMatch(Text.Plain.AsSpan(Operative.Start)));
 
     [GeneratedRegex("减轻(?:行政)?处罚|(?:予以|给予|依法)减轻")]

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Qingjian.Judgement.Proofreading.Reading;
 
-/// <summary>Finds the times that a paper gives the party, each by the first thing that is to be done within it.</summary>
+/// <summary>Finds the periods that a paper gives the party, and classifies each by the first action to be taken within it.</summary>
 internal sealed partial class PeriodReader
 {
     private readonly Dictionary<string, Found<string>> byPurpose = [];

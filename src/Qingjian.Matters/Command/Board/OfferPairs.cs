@@ -41,13 +41,13 @@ internal static class OfferPairs
         var held = await skills.Held(db.Today, able.ConvertAll(each => each.PersonId), ct);
         var needed = task?.Devices.Select(device => device.Code).ToList() ?? [];
         var offers = new List<(int Level, Pair Pair)>();
-        // Those of a draw go together, whatever their units.
+        // Officers from the same draw are paired together, whatever their units.
         foreach (
             var unit in able.Where(each => needed.Count == 0 || needed.Intersect(held[each.PersonId]).Any())
                 .GroupBy(each => task?.DrawId ?? each.OrganisationId)
         )
         {
-            // The task lies in an inbox only if its lead has one.
+            // The task reaches an inbox only if its lead has an inbox.
             var pairs =
                 from lead in unit
                 where reached.ContainsKey(lead.PersonId)

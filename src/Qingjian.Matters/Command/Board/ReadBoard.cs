@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Command.Board;
 
-/// <summary>Beside the crews that are out: the tasks that wait for one, and who is free.</summary>
+/// <summary>The part of the board besides the crews that are out: the tasks that wait for a crew, and the free officers.</summary>
 internal static class ReadBoard
 {
     private const int Max = 100;
@@ -20,12 +20,12 @@ internal static class ReadBoard
         Whereabouts? Site
     );
 
-    /// <param name="Free">Names.</param>
+    /// <param name="Free">Names of the free officers.</param>
     internal sealed record Unit(string Id, string Name, string Division, IReadOnlyList<string> Free);
 
     /// <param name="Tasks">At most 100: the urgent ones, then by the end of their step.</param>
     /// <param name="Count">How many wait.</param>
-    /// <param name="Units">Of the caller's own level and the next below.</param>
+    /// <param name="Units">Units of the caller's own level and the next below.</param>
     internal sealed record Answer(IReadOnlyList<Waiting> Tasks, int Count, IReadOnlyList<Unit> Units);
 
     public static void Map(RouteGroupBuilder command) => command.MapGet("/board", Handle).Requires(Permission.ReadDuty).WithSummary("待派的任务和空闲的人员");

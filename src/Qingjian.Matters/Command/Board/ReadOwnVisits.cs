@@ -9,7 +9,7 @@ internal static class ReadOwnVisits
     internal sealed record Trip(string Id, string Target, string Place, string Tag, TaskState State, DateOnly On, string? Partner, Whereabouts? Site);
 
     /// <param name="CertificateTo">Last day of his certificate; null where he may not enforce today.</param>
-    /// <param name="Unfit">Why he may not.</param>
+    /// <param name="Unfit">Why the officer may not enforce today.</param>
     internal sealed record Trips(IReadOnlyList<Trip> Items, DateOnly? CertificateTo, string? Unfit);
 
     public static void Map(RouteGroupBuilder workbench) => workbench.MapGet("/visits", Handle).Requires(Permission.HandleTasks).WithSummary("本人还要去的现场");

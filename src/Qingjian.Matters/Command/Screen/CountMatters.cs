@@ -4,7 +4,8 @@ using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Matters.Command.Screen;
 
-/// <summary>Tasks, complaints and crews for the command screen. A crew stands at the site of its task: no telephone's place comes on a wall.</summary>
+/// <summary>Tasks, complaints and crews for the command screen. A crew is shown at the site of its task; a phone's position never appears on the wall
+/// screen.</summary>
 internal static class CountMatters
 {
     private const int MaxCrews = 300;

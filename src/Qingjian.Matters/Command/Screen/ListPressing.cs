@@ -5,7 +5,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Command.Screen;
 
-/// <summary>What needs a person: emergencies, unanswered alarms, urgent and late tasks, overdue complaints. A source is one matter.</summary>
+/// <summary>Lists what needs attention: emergencies, unanswered alarms, urgent and late tasks, overdue complaints. Each source appears only once.</summary>
 internal static class ListPressing
 {
     private const int MaxOfDivision = 20,
@@ -37,7 +37,7 @@ internal static class ListPressing
         var siteOf = await sites.Of(shown.Select(each => (each.EnterpriseId, each.ClueId)), ct);
         var bare = shown.Where(each => each.TaskId is null).Select(each => each.OutletId).OfType<string>().ToList();
         var outlets = await sources.Outlets(bare, ct);
-        // A clue that waits for its first look is taken up, not entered a second time.
+        // An existing clue that awaits triage is reused instead of being entered a second time.
         var clues = (
             await db
                 .Clues.Where(c => c.State == ClueState.Registered && c.CaseId == null && bare.Contains(c.OutletId!))
@@ -86,7 +86,7 @@ internal static class ListPressing
             .ThenBy(t => t.StepSince)
             .Take(MaxOfKind)
             .ToListAsync(ct);
-        // A routine visit that only waits at the same source answers no alarm.
+        // A routine visit that is merely pending at the same source does not count as a response to an alarm.
         var answering = (
             await db
                 .Tasks.AsNoTracking()
@@ -105,7 +105,7 @@ internal static class ListPressing
                     .MaxBy(each => each.Attention);
                 return task is null ? alarm : task with { What = alarm.What, OutletId = alarm.OutletId, Gravity = Math.Max(alarm.Gravity, task.Gravity) };
             });
-        // Of a source the worst speaks.
+        // Keeps only the most urgent item of each source.
         return [.. InOrder(alarmed.Concat(pressing.Select(t => Pressing.Of(t, now)))).DistinctBy(each => each.Id)];
     }
 }

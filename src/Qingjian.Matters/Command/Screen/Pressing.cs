@@ -20,8 +20,8 @@ internal enum Attention
 /// <summary>An item of the command screen that somebody has to deal with: an alarm, an emergency or late work.</summary>
 /// <param name="Id">Stays while the matter goes from alarm to task.</param>
 /// <param name="What">What is wrong.</param>
-/// <param name="Word">Who is on it; where nobody is, it is read behind the time that has passed: 32 分钟没人接.</param>
-/// <param name="Since">Since when it stands so.</param>
+/// <param name="Word">Who is dealing with it; if nobody is, the text is shown after the elapsed time: 32 分钟没人接.</param>
+/// <param name="Since">Since when the item has been in this state.</param>
 /// <param name="Gravity">0 for what is only late, 1 to 4 as the colours of alarms, 5 for an emergency.</param>
 internal sealed record Pressing(
     string Id,
@@ -43,7 +43,7 @@ internal sealed record Pressing(
     public string? ClueId { get; init; }
     public string? TaskId { get; init; }
 
-    /// <summary>That of the task, so that nobody sends a pair over what a colleague has just done.</summary>
+    /// <summary>The task's version, so that a dispatch does not overwrite what a colleague has just done.</summary>
     public long? Version { get; init; }
 
     /// <summary>Names of those who were sent.</summary>
@@ -52,11 +52,11 @@ internal sealed record Pressing(
     /// <summary>A free pair can be sent for it.</summary>
     public bool Sendable { get; init; }
 
-    /// <summary>What a clue would say of an alarm that has no task yet.</summary>
+    /// <summary>The text for a clue about an alarm that has no task yet.</summary>
     public string? Facts { get; init; }
     public string? Element { get; init; }
 
-    /// <summary>The alarms of one source: the gravest speaks, the oldest has waited.</summary>
+    /// <summary>Combines the alarms of one source: the gravest gives the title, and the oldest the waiting time.</summary>
     public static Pressing Of(IReadOnlyList<OpenAlarm> alarms)
     {
         var worst = alarms.OrderByDescending(each => each.Gravity).ThenBy(each => each.At).First();

@@ -5,7 +5,7 @@ internal sealed class Attendees(MattersDb db, IOfficers officers, IPostHolders h
 {
     private const int Max = 100;
 
-    /// <param name="Post">Division code of the post in whose inbox a decision would lie; null for somebody who would never see it.</param>
+    /// <param name="Post">Division code of the post whose inbox would receive a decision; null for somebody who would never see it.</param>
     internal sealed record Choice(string PersonId, string Name, string Unit, string? Post);
 
     public async Task<List<Choice>> All(CancellationToken ct)
@@ -30,7 +30,7 @@ internal sealed class Attendees(MattersDb db, IOfficers officers, IPostHolders h
         return null;
     }
 
-    /// <summary>Whoever is to see to a decision by a day, or why he cannot.</summary>
+    /// <summary>Returns the person who is to carry out a decision by a day, or a refusal that says why he cannot.</summary>
     public async Task<Outcome<Choice>> Owner(string personId, DateOnly dueOn, CancellationToken ct)
     {
         if (dueOn < db.Today)

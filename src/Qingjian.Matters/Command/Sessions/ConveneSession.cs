@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Command.Sessions;
 /// <summary>发起会商, about a task, an emergency, a source, or none of them. Whoever begins it is its chair.</summary>
 internal static class ConveneSession
 {
-    /// <param name="People">Ids of those of the house who take part.</param>
+    /// <param name="People">Ids of the participants who are users of this installation.</param>
     internal sealed record Request(
         [FormField<JointSession>] string Topic,
         DateTimeOffset HeldAt,
@@ -23,7 +23,7 @@ internal static class ConveneSession
 
     public static void Map(RouteGroupBuilder sessions) => sessions.MapPost("/", Handle).Requires(Permission.TriageClues).WithSummary("发起会商");
 
-    /// <summary>The record is read by the whole bureau.</summary>
+    /// <summary>Refuses a session about a sealed task, because the whole bureau can read the record.</summary>
     public static async Task<Refusal?> Sealed(MattersDb db, string aboutId, CancellationToken ct) =>
         await db.CaseSeals.AnyAsync(seal => seal.ObjectId == aboutId, ct)
             ? Refusal.Of("session-sealed", "这项任务属于保密的专案，会商记录全局可见，不能在这里记录；请记入专案。")

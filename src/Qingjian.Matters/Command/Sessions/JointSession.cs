@@ -12,14 +12,14 @@ internal enum JointSessionState
     Cancelled,
 }
 
-/// <summary>Somebody of the house who took part.</summary>
+/// <summary>A participant who is a user of this installation.</summary>
 internal sealed record Attendee(string PersonId, string Name, string Unit);
 
 /// <summary>What somebody said.</summary>
 internal sealed record SessionRemark(string Id, string Speaker, string Text);
 
-/// <summary>A decision as it stands in the record. The <see cref="Resolution"/> that comes of it bears its id.</summary>
-/// <param name="Visit">It is to be seen to on site.</param>
+/// <summary>A decision as written in the record. The resulting <see cref="Resolution"/> has the same id.</summary>
+/// <param name="Visit">Whether it requires a site visit.</param>
 internal sealed record SessionMotion(string Id, string Text, string OwnerId, string Owner, DateOnly DueOn, bool Visit);
 
 /// <summary>会商: who sat together about what, what they said, and what they decided.</summary>
@@ -28,10 +28,10 @@ internal sealed class JointSession : IStateful<JointSessionState>, IShared
     [NamesVisit]
     public required string Id { get; init; }
 
-    /// <summary>That of the bureau which convened it.</summary>
+    /// <summary>The division of the bureau that convened the session.</summary>
     public required string Division { get; init; }
 
-    /// <summary>That of its paper.</summary>
+    /// <summary>The number of the session's paper.</summary>
     public string? Number { get; set; }
 
     [FormField("议题", MaxLength = 100)]
@@ -51,7 +51,7 @@ internal sealed class JointSession : IStateful<JointSessionState>, IShared
     public required string Chair { get; init; }
     public IReadOnlyList<Attendee> Attendees { get; set; } = [];
 
-    /// <summary>Those from outside the house.</summary>
+    /// <summary>Participants who are not users of this installation.</summary>
     [FormField("其他单位人员", MaxLength = 300, Optional = true)]
     public string? Others { get; set; }
     public IReadOnlyList<SessionRemark> Remarks { get; set; } = [];
@@ -60,7 +60,7 @@ internal sealed class JointSession : IStateful<JointSessionState>, IShared
     public JointSessionState State { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Who took part, or has to see to something, reads it from any county.</summary>
+    /// <summary>Lets the attendees and the owners of decisions read the session from any county.</summary>
     public void Share() => Guests = NameList.Of([.. Attendees.Select(each => each.PersonId), .. Motions.Select(each => each.OwnerId)]);
 
     public InboxSummary DescribeForInbox() =>

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Command.Sessions;
 
-/// <summary>A decision is written down. Nobody is given it before the record is made.</summary>
+/// <summary>Records a decision. It is not assigned to its owner until the record is concluded.</summary>
 internal sealed class NoteMotion(Attendees attendees, ISources sources, IListings listings) : EntityAction<JointSession, NoteMotion.Request>
 {
     internal sealed record Request(

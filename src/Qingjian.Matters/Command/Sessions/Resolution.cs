@@ -12,7 +12,7 @@ internal enum ResolutionState
     Dropped,
 }
 
-/// <summary>议定事项: a decision of a joint session on its way, with one owner and one day.</summary>
+/// <summary>议定事项: a decision of a joint session that is being carried out, with one owner and one due day.</summary>
 internal sealed class Resolution : IStateful<ResolutionState>, IShared
 {
     public required string Id { get; init; }
@@ -28,7 +28,7 @@ internal sealed class Resolution : IStateful<ResolutionState>, IShared
     public required string OwnerId { get; set; }
     public required string Owner { get; set; }
 
-    /// <summary>Division code of his post.</summary>
+    /// <summary>Division code of the owner's post.</summary>
     public required string OwnerPost { get; set; }
     public DateTimeOffset GivenAt { get; init; }
     public DateOnly DueOn { get; set; }
@@ -38,7 +38,7 @@ internal sealed class Resolution : IStateful<ResolutionState>, IShared
     public string? TaskId { get; init; }
     public string? TaskNumber { get; init; }
 
-    /// <summary>What was done, or why it is not.</summary>
+    /// <summary>What was done, or why the resolution was dropped.</summary>
     [FormField("完成情况", MaxLength = 2000)]
     public string? Result { get; set; }
     public DateTimeOffset? EndedAt { get; set; }

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Command.Sessions;
 
-/// <summary>A remark or a decision that was written wrongly leaves the draft; the time line keeps its words.</summary>
+/// <summary>Removes a wrongly written remark or decision from the draft; the history keeps its text.</summary>
 internal sealed class StrikeLine : EntityAction<JointSession, StrikeLine.Request>
 {
     internal sealed record Request(long Version, string LineId) : IRequest;

@@ -4,7 +4,8 @@ using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Matters.Complaints.Rewards;
 
-/// <summary>提出奖励 for a complaint that proved true (环办执法〔2020〕8号). The first one about a violation wins; it is worked out from the fine.</summary>
+/// <summary>提出奖励 for a complaint that proved true (环办执法〔2020〕8号). Only the first complaint about a violation is rewarded; the amount is calculated from the
+/// fine.</summary>
 internal static class ProposeReward
 {
     internal sealed record Request([FormField("等级")] HelpGrade Grade);

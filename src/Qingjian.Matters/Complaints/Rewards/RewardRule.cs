@@ -11,7 +11,7 @@ internal sealed class RewardLaw(IOptions<StorageOptions> storage, OwnLaw? own = 
     public LawVersion<RewardRule> On(DateOnly day) => rules.On(day);
 }
 
-/// <param name="ClaimDays">Days to fetch it, from the approval.</param>
+/// <param name="ClaimDays">Days to collect the reward, from the approval.</param>
 /// <param name="Grades">By grade.</param>
 internal sealed record RewardRule(int ClaimDays, IReadOnlyList<RewardGrade> Grades)
 {
@@ -30,6 +30,6 @@ internal sealed record RewardRule(int ClaimDays, IReadOnlyList<RewardGrade> Grad
 }
 
 /// <param name="Percent">Share of the fine.</param>
-/// <param name="Most">Most, in yuan.</param>
+/// <param name="Most">Maximum reward, in yuan.</param>
 /// <param name="WithoutFine">Where there was no fine, in yuan.</param>
 internal sealed record RewardGrade(HelpGrade Grade, decimal Percent, Money Most, Money WithoutFine);

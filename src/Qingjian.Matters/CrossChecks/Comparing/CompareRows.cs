@@ -6,7 +6,7 @@ namespace Qingjian.Matters.CrossChecks.Comparing;
 /// <summary>Takes the steps of one check in the database. Each leaves a temporary table with the fields that later ones use.</summary>
 internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Coverage coverage)
 {
-    /// <summary>The fields of every row: its key, that of the row it was last held against, its name, its party and its days.</summary>
+    /// <summary>The fields of every row: its key, the key of the row it was last compared with, its name, its party and its days.</summary>
     public static readonly string[] Always = ["本行", "对照行", "写法", "单位", "区划", "日期", "止日", "月份", "年度"];
 
     private const string Partner = "对方.";
@@ -101,7 +101,7 @@ internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Co
         return ($"({left.Sql}) l CROSS JOIN {table} o", fits, both);
     }
 
-    // Each row beside an earlier one of the same thing. The first has none, and its fields of the other row are empty.
+    // Pairs each row with an earlier row that has the same key. The first row has none, and its fields of the other row are empty.
     private async Task<string> Followed(CrossStep step, Relation left, Fields fields)
     {
         var time = Formula.Sql(Read(step.Order ?? "日期", fields), CrossKind.Number);
@@ -172,7 +172,7 @@ internal sealed partial class CompareRows(CrossCheck check, CrossStore store, Co
             };
     }
 
-    // Rows of several sources below each other. A field that one of them lacks is empty in its rows.
+    // Concatenates the rows of several sources. A field that a source lacks is empty in its rows.
     private async Task<Relation> Union(IReadOnlyList<CrossSource> sources)
     {
         var parts = new List<(string From, List<string> Where, Fields Fields)>();

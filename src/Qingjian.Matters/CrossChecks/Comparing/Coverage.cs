@@ -11,7 +11,7 @@ internal sealed class Coverage(IReadOnlyList<CrossBatch> batches, DateOnly today
     public static async Task<Coverage> Read(MattersDb db, CancellationToken ct) =>
         new(await db.Set<CrossBatch>().AsNoTracking().Where(batch => batch.TakenAt != null).OrderBy(batch => batch.Id).ToListAsync(ct), db.Today);
 
-    /// <summary>What of it concerns the bureau of an area.</summary>
+    /// <summary>The coverage limited to the imports that concern an area.</summary>
     public Coverage In(string area) => new([.. batches.Where(batch => batch.Touches(area))], today);
 
     /// <summary>Null for a table that was never imported.</summary>
@@ -26,7 +26,7 @@ internal sealed class Coverage(IReadOnlyList<CrossBatch> batches, DateOnly today
     public Term LastDay(CrossTable table) =>
         Of(table).Max(batch => (int?)batch.Until.DayNumber) is { } day ? Term.Of(day, CrossKind.Day) : Term.Nothing(CrossKind.Day);
 
-    /// <summary>Whether imports without a gap between them cover some days of a place.</summary>
+    /// <summary>An SQL condition that tests whether imports cover a range of days of a place without a gap.</summary>
     public Term Holds(CrossTable table, string division, string from, string until)
     {
         var stretches = new List<(string Area, int From, int Until)>();

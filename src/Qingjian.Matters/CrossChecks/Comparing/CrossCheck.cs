@@ -25,7 +25,7 @@ internal enum CrossShape
 }
 
 /// <summary>One check, as a file of <c>law/cross-checks</c> gives it. docs/rules/matters/cross-checks.md explains its steps and formulas.</summary>
-/// <param name="Tables">What it cannot run without: of each list, one table.</param>
+/// <param name="Tables">The required tables: at least one from each list.</param>
 internal sealed record CrossCheck(
     string Id,
     string Title,
@@ -39,7 +39,7 @@ internal sealed record CrossCheck(
     public string Rule { get; init; } = "";
     public IReadOnlyList<CrossTolerance> Tolerances { get; init; } = [];
 
-    /// <summary>年度 or 月份 where a party has a hit for each; null where it has one in all.</summary>
+    /// <summary>年度 or 月份 if a party gets one hit per year or month; null if it gets a single hit.</summary>
     public string? Per { get; init; }
 
     /// <summary>Each row is a breach by itself, so a later one lists a settled hit again.</summary>
@@ -68,33 +68,33 @@ internal sealed record CrossSource(string Table)
     public string? Needs { get; init; }
 }
 
-/// <summary>Takes rows through one shape. They stay single rows, so that a hit can show them.</summary>
+/// <summary>One step of a check, which applies one shape to rows. The rows stay individual, so that a hit can show them.</summary>
 internal sealed record CrossStep(string Name, IReadOnlyList<CrossSource> From)
 {
-    /// <summary>Null only chooses rows.</summary>
+    /// <summary>Null for a step that only filters rows.</summary>
     public CrossShape? Shape { get; init; }
 
-    /// <summary>The rows that they are held against.</summary>
+    /// <summary>The rows to compare with.</summary>
     public IReadOnlyList<CrossSource>? With { get; init; }
 
     /// <summary>Fields in which two rows, or the rows of a group, agree.</summary>
     public IReadOnlyList<string> By { get; init; } = [];
     public string? On { get; init; }
 
-    /// <summary>A row is kept once if it has any counterpart, and not with each.</summary>
+    /// <summary>Keeps a row once if it has any counterpart, instead of once per counterpart.</summary>
     public bool Any { get; init; }
 
-    /// <summary>Of a group, such as 合计(移出量).</summary>
+    /// <summary>The aggregates of a group, such as 合计(移出量).</summary>
     public IReadOnlyDictionary<string, string>? Figures { get; init; }
 
     /// <summary>For a median or a commonest value: rows that agree in this field and in the value count once.</summary>
     public string? Each { get; init; }
 
-    /// <summary>The time by which rows follow each other, and how many earlier ones each is held against.</summary>
+    /// <summary>The time by which rows are ordered; Depth is the number of earlier rows that each is compared with.</summary>
     public string? Order { get; init; }
     public int Depth { get; init; } = 1;
 
-    /// <summary>Metres; and whether the rows are wanted that have nothing so near.</summary>
+    /// <summary>Distance in metres; Outside selects the rows that have nothing that near.</summary>
     public string? Within { get; init; }
     public bool Outside { get; init; }
     public IReadOnlyDictionary<string, string>? Set { get; init; }
@@ -103,7 +103,7 @@ internal sealed record CrossStep(string Name, IReadOnlyList<CrossSource> From)
     /// <summary>Its rows are counted among those that cannot be judged.</summary>
     public bool Unjudged { get; init; }
 
-    /// <summary>All that it says, to find the fields that it uses.</summary>
+    /// <summary>All formulas and keys of the step as one text, used to find the fields that it needs.</summary>
     public string Words() =>
         string.Join(
             ' ',

@@ -8,11 +8,11 @@ namespace Qingjian.Matters.CrossChecks.Comparing;
 /// <param name="Key">Digest of its credit code, else of its file, else of its name.</param>
 internal sealed record CrossParty(long Key, string Name, string Division, string? Industry, SourceEnterprise? Source)
 {
-    /// <summary>Its names that fit no source by themselves, of which a person may say whose they are.</summary>
+    /// <summary>The party's names that match no source automatically, and that a person may assign to a source.</summary>
     public List<long> LooseNames { get; } = [];
 }
 
-/// <summary>Finds the party behind each name: by credit code, by full name, or as somebody has said. It also gives what the register holds as rows.</summary>
+/// <summary>Finds the party behind each name: by credit code, by full name, or by a manual alias. It also provides the register's contents as rows.</summary>
 internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entries, PermitFiles permits)
 {
     /// <summary>The parties by the ids of their names.</summary>
@@ -52,7 +52,7 @@ internal sealed class CrossParties(MattersDb db, ISources sources, IEntries entr
                 party.LooseNames.Add(name.Id);
             byName[name.Id] = party;
         }
-        // What one table says of a party holds in all; and the rows of a company are about the plant that they name.
+        // Details of a party from one table apply in all tables; the rows of a company refer to the plant that they name.
         return byName.ToDictionary(each => each.Key, each => each.Value.Source is null ? byKey[each.Value.Key] : each.Value);
 
         // The table of the highest bureau says where a party is, so that no county takes over a hit by naming the party too.

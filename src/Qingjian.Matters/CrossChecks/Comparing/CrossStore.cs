@@ -24,7 +24,7 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
         var (parties, registered) = (await known.All(ct), await known.Registered(new(null), ct));
         var classes = scope.GetRequiredService<PermitLaw>().Classes.On(scope.GetRequiredService<MattersDb>().Today).Body;
         var connection = await scope.GetRequiredService<MainDatabase>().Open(ct);
-        // SQLite would else take the turn of the one writer.
+        // Otherwise SQLite would take its single write lock.
         var store = new CrossStore(
             connection,
             connection is SqliteConnection sqlite ? sqlite.BeginTransaction(deferred: true) : await connection.BeginTransactionAsync(ct),
@@ -43,7 +43,7 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
         }
     }
 
-    /// <summary>Keeps the answer of a query as a table, with an index on some of its columns, and gives its name.</summary>
+    /// <summary>Stores the result of a query as a temporary table, with an index on some of its columns, and returns its name.</summary>
     public async Task<string> Keep(string query, IReadOnlyList<string>? indexed = null)
     {
         var name = $"cross_{++made}";
@@ -55,12 +55,12 @@ internal sealed class CrossStore(DbConnection connection, DbTransaction transact
         return name;
     }
 
-    /// <summary>The same with the column <c>rowid</c>, which counts the rows in an order. SQLite numbers them so by itself, and several times quicker than
-    /// by a window function.</summary>
+    /// <summary>Creates a temporary table with the column <c>rowid</c>, which numbers the rows in the given order. SQLite does so by itself, several times
+    /// quicker than a window function.</summary>
     public Task<string> Numbered(string columns, string from, string order) =>
         Keep(IsPostgres ? $"SELECT {columns}, row_number() OVER (ORDER BY {order}) AS rowid FROM {from}" : $"SELECT {columns} FROM {from} ORDER BY {order}");
 
-    /// <summary>Does something, and drops the tables that it made, also where it fails.</summary>
+    /// <summary>Runs the work and then drops the tables that it created, even if it fails.</summary>
     public async Task<T> Apart<T>(Func<Task<T>> work)
     {
         await Run("SAVEPOINT apart");

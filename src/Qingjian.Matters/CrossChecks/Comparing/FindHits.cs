@@ -4,9 +4,9 @@ using Qingjian.Matters.CrossChecks.Tables;
 namespace Qingjian.Matters.CrossChecks.Comparing;
 
 /// <summary>What a hit rests on.</summary>
-/// <param name="Rows">Keys of its rows, then of those that they were held against.</param>
-/// <param name="Names">Names of its party that fit no source by themselves.</param>
-/// <param name="Drawn">What the values of each bar are.</param>
+/// <param name="Rows">Keys of the hit's rows, then of the rows that they were compared with.</param>
+/// <param name="Names">Names of its party that match no source automatically.</param>
+/// <param name="Drawn">The labels of the values in each bar.</param>
 internal sealed record CrossProof(IReadOnlyList<long> Rows, IReadOnlyList<long> Names, IReadOnlyList<string> Drawn, IReadOnlyList<CrossBar> Bars);
 
 /// <summary>One party, check and period, however many rows it has.</summary>
@@ -64,7 +64,7 @@ internal static class FindHits
             var fields = rows.Kinds.Select(each => (Name: each.Key, Kind: each.Value)).ToList();
             var (party, period) = (At("单位"), At(check.Per ?? ""));
             var min = check.Tolerances.FirstOrDefault(each => each.Name == finding.Least)?.Value ?? 1;
-            // SQLite may have kept a whole number as an integer.
+            // SQLite may have stored a whole number as an integer.
             var columns = fields.Select(field =>
                 field.Kind is CrossKind.Number or CrossKind.Day ? $"CAST({compared.Column(field.Name)} AS DOUBLE PRECISION)" : compared.Column(field.Name)
             );

@@ -2,7 +2,7 @@ using Qingjian.Matters.CrossChecks.Tables;
 
 namespace Qingjian.Matters.CrossChecks.Comparing;
 
-/// <summary>A value in SQL that both stores understand.</summary>
+/// <summary>An SQL expression that both databases understand.</summary>
 internal readonly record struct Term(string Sql, CrossKind Kind)
 {
     public static Term Of(double number, CrossKind kind = CrossKind.Number) =>
@@ -14,8 +14,8 @@ internal readonly record struct Term(string Sql, CrossKind Kind)
     public bool Fits(CrossKind kind) => Kind == kind || (Kind is CrossKind.Number or CrossKind.Day && kind is CrossKind.Number or CrossKind.Day);
 }
 
-/// <summary>Turns a formula of a check into SQL. Names are looked up and texts are held to plain characters, so nothing that was typed becomes SQL. What
-/// cannot be read throws <see cref="FormatException"/> with a Chinese sentence.</summary>
+/// <summary>Turns a formula of a check into SQL. Names are looked up and texts are restricted to plain characters, so typed input never becomes SQL. An
+/// unreadable formula throws <see cref="FormatException"/> with a Chinese sentence.</summary>
 internal sealed partial class Formula
 {
     private readonly Queue<string> tokens;
@@ -35,7 +35,7 @@ internal sealed partial class Formula
     public static string Sql(Term term, CrossKind kind) =>
         term.Fits(kind) ? term.Sql : throw new FormatException("文字、数字和条件不能相互比较或者计算，请核对所选的列。");
 
-    /// <summary>Kilometres between two places, near enough for some hundreds.</summary>
+    /// <summary>SQL for the kilometres between two places, accurate enough up to some hundreds.</summary>
     public static string Distance(IReadOnlyList<string> degrees) =>
         $"sqrt(power(({degrees[0]} - {degrees[2]}) * 111.32 * cos(radians({degrees[1]})), 2) + power(({degrees[1]} - {degrees[3]}) * 110.9, 2))";
 
@@ -56,7 +56,7 @@ internal sealed partial class Formula
         var left = Sum();
         if (Took("=", "<>", "<", "<=", ">", ">=") is not { } sign)
             return left;
-        // The stores sort texts differently.
+        // Texts can be compared only for equality, because the databases sort them differently.
         var kind = sign is "=" or "<>" && left.Kind != CrossKind.Truth ? left.Kind : CrossKind.Number;
         return new($"({Sql(left, kind)} {sign} {Sql(Sum(), kind)})", CrossKind.Truth);
     }

@@ -15,7 +15,7 @@ internal sealed partial class HitWords(CrossCheck check, CrossFinding finding, L
     public DateOnly? FirstDay => Day(Values("日期").Min());
     public DateOnly? LastDay => Day(Values("止日").Concat(Values("日期")).Max());
 
-    /// <summary>The names of the fields that a finding reads, among other words.</summary>
+    /// <summary>A text that contains the names of the fields that a finding reads, along with other words.</summary>
     public static string FieldsOf(CrossFinding finding) =>
         string.Join(' ', Blank().Matches(finding.Sentence + finding.Figure).Select(each => each.Value).Concat(finding.Chart));
 

@@ -31,7 +31,7 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
             firm is not null ? Raised.Place(firm, null)
             : address is not null && degrees is not null ? $"{address}（{degrees}）"
             : address ?? degrees ?? "地址待查";
-        // The rows of a breach, or of the figures of a period, give the days of the act. A state that lasts, and what happens at a place, the visit dates.
+        // The rows of a breach, or the figures of a period, give the days of the act. A lasting state, or an event at a place, is dated by the visit instead.
         var dated =
             degrees is null
             && entity is { FirstDay: not null, LastDay: not null }
@@ -44,7 +44,7 @@ internal sealed class RaiseCrossHit(MattersDb db, CrossLaw law, HitRows rows, IS
                 Origin = CrossHit.Pages + entity.Id,
                 FoundAt = work.Now,
                 EnterpriseId = firm?.Id,
-                // Who works at a patch or behind the meter of a household is not known yet.
+                // Uses the place as the target where the operator of a land patch or a household meter is not known yet.
                 Target = firm?.Name ?? ((degrees is not null || CrossCells.IsMasked(entity.Party)) && (address ?? degrees) is not null ? place : entity.Party),
                 Division = entity.Division,
                 Place = place,
@@ -125,7 +125,7 @@ internal sealed class IdentifyCrossParty(MattersDb db, ISources sources) : Entit
     }
 }
 
-/// <summary>A run gives it with other figures, or gives it again.</summary>
+/// <summary>Updates a hit when a run finds it with other figures, or finds it again.</summary>
 internal sealed class RenewCrossHit : EntityAction<CrossHit, RenewCrossHit.As>
 {
     internal sealed record As(FoundHit Found, CrossCheck Check);

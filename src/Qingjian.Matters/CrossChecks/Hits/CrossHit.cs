@@ -15,13 +15,13 @@ internal enum CrossHitState
     [Label("属正常", Tone.Good)]
     Usual,
 
-    /// <summary>The tables no longer give it: an import was corrected or taken back, or a tolerance was changed.</summary>
+    /// <summary>The tables no longer produce the hit: an import was corrected or taken back, or a tolerance was changed.</summary>
     [Label("已撤回", Tone.Paused)]
     Lapsed,
 }
 
-/// <summary>对不上的记录: what one check says of one party and period. It is a suspicion, and one import may give hundreds, so it lies in no inbox and
-/// becomes a clue only by a person.</summary>
+/// <summary>对不上的记录: the result of one check for one party and period. It is only a suspicion, and one import may produce hundreds, so it appears in no inbox
+/// and only a person can make it a clue.</summary>
 internal sealed class CrossHit : IStateful<CrossHitState>
 {
     public const string Pages = "/cross-checks?hit=";
@@ -35,12 +35,12 @@ internal sealed class CrossHit : IStateful<CrossHitState>
         .SystemAction<RenewCrossHit, RenewCrossHit.As>("renew", "重新比对", From(Open, Usual, Raised, Lapsed).To(Open))
         .SystemAction<LapseCrossHit, EmptyRequest>("lapse", "撤回", From(Open).To(Lapsed));
 
-    /// <summary>Made of its check, party and period, so each run gives the same.</summary>
+    /// <summary>Derived from the check, party and period, so every run produces the same id.</summary>
     public required string Id { get; init; }
     public string Division { get; set; } = "";
     public required string CheckCode { get; init; }
 
-    /// <summary>Of its check.</summary>
+    /// <summary>The title of the hit's check.</summary>
     public string Title { get; set; } = "";
     public string Party { get; set; } = "";
     public string? EnterpriseId { get; set; }
@@ -57,7 +57,7 @@ internal sealed class CrossHit : IStateful<CrossHitState>
     public DateTimeOffset FoundAt { get; set; }
     public DateTimeOffset? DecidedAt { get; set; }
 
-    /// <summary>Why it is usual.</summary>
+    /// <summary>The reason why the hit was declared usual.</summary>
     public string? Remark { get; set; }
     public string? ClueId { get; set; }
     public CrossHitState State { get; set; }

@@ -41,7 +41,8 @@ internal sealed class HitRows(MattersDb db, CrossParties parties)
         static IReadOnlyList<SheetCell> Cells(string[] texts) => [.. texts.Select(text => new SheetCell(text))];
     }
 
-    /// <param name="max">Of a longer list, half are its first rows and half its last, among which are those that they were held against.</param>
+    /// <param name="max">Maximum number of rows. A longer list is cut to its first and last rows, half each; the last include the rows that were compared
+    /// with.</param>
     public async Task<Read> Of(CrossHit hit, int max, CancellationToken ct)
     {
         var all = hit.Proof.Rows;

@@ -33,14 +33,14 @@ internal static class ListCrossChecks
 
     /// <param name="Kind">Key of its import.</param>
     /// <param name="ExportedOn">Null where it was never imported.</param>
-    /// <param name="Lacks">The check cannot run for want of it, or of another in its place.</param>
+    /// <param name="Lacks">The check cannot run because neither this table nor an alternative to it is available.</param>
     internal sealed record Table(string Name, string Kind, DateOnly? ExportedOn, bool Lacks);
 
     internal sealed record Tolerance(string Name, decimal Value, decimal Shipped, string Unit);
 
     internal sealed record Hit(string Id, string Party, string Period, string Figure);
 
-    /// <param name="Open">Null where it did not run and has no earlier hits: that is not nought.</param>
+    /// <param name="Open">Open hits; null, which differs from zero, where the check did not run and has no earlier hits.</param>
     /// <param name="Hits">The first open ones, those with most rows first.</param>
     /// <param name="Unjudged">Rows of the whole installation that lack a cell or lie outside what the other table covers.</param>
     internal sealed record Check(
@@ -59,7 +59,7 @@ internal static class ListCrossChecks
         OwnCheck? Own
     );
 
-    /// <param name="Parties">Those with an open hit.</param>
+    /// <param name="Parties">The number of parties with an open hit.</param>
     internal sealed record View(int Parties, int Usual, DateTimeOffset? RanAt, IReadOnlyList<Check> Checks);
 
     public static async Task<Ok<View>> Handle(MattersDb db, CrossLaw law, CancellationToken ct)

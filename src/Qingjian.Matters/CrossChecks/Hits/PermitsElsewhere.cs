@@ -3,7 +3,7 @@ using Qingjian.Matters.Permits;
 
 namespace Qingjian.Matters.CrossChecks.Hits;
 
-/// <summary>Gives the list of missing permits the imported permits and the hits of X02, so that one lack is asked about once.</summary>
+/// <summary>Supplies the imported permits and the hits of X02 to the list of missing permits, so that a missing permit is asked about only once.</summary>
 internal sealed class PermitsElsewhere(MattersDb db) : IPermitsElsewhere
 {
     public async Task<ILookup<string, string>> Listed(IReadOnlyList<SourceEnterprise> firms, CancellationToken ct)
@@ -12,7 +12,7 @@ internal sealed class PermitsElsewhere(MattersDb db) : IPermitsElsewhere
         var aliases = db.Set<CrossAlias>();
         if (firms is [{ Id: var id, Name: var called, CreditCode: var code }])
             names = names.Where(name => name.Code == code || name.Name == called || name.SourceId == id || aliases.Any(said => said.Id == name.Id));
-        // The number is the first text of its table.
+        // The permit number is the first text column (T0) of its table.
         var listed = await (
             from name in names
             join row in db.Set<CrossRow>() on new { name.ImportId, name.Id } equals new { row.ImportId, Id = row.Named }

@@ -19,12 +19,12 @@ internal sealed class CrossRun
     public string? Failure { get; set; }
 }
 
-/// <summary>Runs each check whose tables, names or rule have changed, and all of them once a day for the changes of the register. Hits follow what it
-/// finds.</summary>
+/// <summary>Runs each check whose tables, names or rule have changed, and all checks once a day to pick up changes of the register. The stored hits are updated
+/// to match the results.</summary>
 [Job("数据碰撞")]
 internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Workflow<CrossHit> workflow, LiveSignals live, IServiceProvider scope) : IRecurringJob
 {
-    /// <summary>What each check depends on now. One that has run on this needs no further run.</summary>
+    /// <summary>Returns a function that gives the digest of a check's current inputs. A check that has run with that digest needs no further run.</summary>
     public static async Task<Func<CheckInForce, string>> Bases(MattersDb db, Coverage coverage, CancellationToken ct)
     {
         var aliases = db.Set<CrossAlias>();
@@ -70,7 +70,7 @@ internal sealed class RunCrossChecks(MattersDb db, CrossLaw law, Workflow<CrossH
         live.Raise("cross-hits");
     }
 
-    // With a stale table nothing new is listed, but what is no longer true goes.
+    // With a stale table no new hits are added, but hits that no longer hold are withdrawn.
     private async Task Follow(CrossCheck check, List<FoundHit> found, bool fresh, CancellationToken ct)
     {
         var known = await db.Set<CrossHit>().AsNoTracking().Where(hit => hit.CheckCode == check.Id).ToDictionaryAsync(hit => hit.Id, ct);

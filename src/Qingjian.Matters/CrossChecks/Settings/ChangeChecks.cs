@@ -3,14 +3,14 @@ using Qingjian.Matters.CrossChecks.Tables;
 
 namespace Qingjian.Matters.CrossChecks.Settings;
 
-/// <summary>Tolerances and checks of the bureau's own, and a trial run of either that keeps nothing.</summary>
+/// <summary>Changes tolerances and the bureau's own checks, and offers a trial run of either that stores nothing.</summary>
 internal static class ChangeChecks
 {
     private const int MaxOwn = 50,
         MaxShown = 20;
 
     /// <param name="Code">Null for a new check of the bureau.</param>
-    /// <param name="Tolerances">Of a shipped check, by name; one that is left out is that of the file.</param>
+    /// <param name="Tolerances">For a shipped check, by name; an omitted tolerance keeps the file's value.</param>
     internal sealed record Request(string? Code = null, IReadOnlyDictionary<string, decimal>? Tolerances = null, OwnCheck? Own = null, bool Paused = false);
 
     internal sealed record Saved(string Code);

@@ -3,12 +3,12 @@ using Qingjian.Platform.Core.Law;
 
 namespace Qingjian.Matters.CrossChecks.Settings;
 
-/// <summary>What the bureau has said about a shipped check, or a check of its own. It holds for the whole installation.</summary>
+/// <summary>The bureau's settings for a shipped check, or a check of its own. They apply to the whole installation.</summary>
 internal sealed class CrossSetting
 {
     public required string Id { get; init; }
 
-    /// <summary>Those that differ from the file, by name.</summary>
+    /// <summary>The tolerances that differ from the file, by name.</summary>
     public Dictionary<string, decimal> Tolerances { get; set; } = [];
     public bool Paused { get; set; }
     public OwnCheck? Own { get; set; }

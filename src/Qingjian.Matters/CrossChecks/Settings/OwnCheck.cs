@@ -30,7 +30,7 @@ internal enum CrossSign
     Filled,
 }
 
-/// <summary>A field held against a value, or against a multiple of another field.</summary>
+/// <summary>A field compared with a value, or with a multiple of another field.</summary>
 /// <param name="Value">With another field it is the multiple, and may be empty.</param>
 internal sealed record CrossCondition(string Field, CrossSign Sign, string Value = "", string? Other = null);
 
@@ -38,7 +38,7 @@ internal sealed record CrossCondition(string Field, CrossSign Sign, string Value
 /// <param name="Where">Chooses the rows of the table.</param>
 /// <param name="By">Fields in which the rows agree.</param>
 /// <param name="Keep">What makes a row a hit.</param>
-/// <param name="Counted">The field that is summed, counted or held against its median; or the time by which rows follow each other.</param>
+/// <param name="Counted">The field that is summed, counted or compared with its median; or the time by which rows are ordered.</param>
 internal sealed record OwnCheck(
     [FormField("名称", MaxLength = 40)] string Title,
     CrossShape Shape,

@@ -23,12 +23,12 @@ internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> pr
     public string? Text(string title) =>
         Vocabulary.UserInput.Line(cells.Text(title)) is { Length: > 0 } text ? string.Concat(text.EnumerateRunes().Take(Longest)) : null;
 
-    /// <summary>A number or mark in one spelling: no blanks, capitals, and one kind of bracket.</summary>
+    /// <summary>A number or code in normalised form: no blanks, capitals, and one kind of bracket.</summary>
     public string? Code(string title) => Text(title) is { } text ? CodeOf(text) : null;
 
     public static string CodeOf(string text) => Closing().Replace(Opening().Replace(Vocabulary.UserInput.NameKey(text), "〔"), "〕");
 
-    /// <summary>The same where blanks, zeros and words stand for a value that could not be read.</summary>
+    /// <summary>A normalised code; null where blanks, zeros or words stand for a value that could not be read.</summary>
     public string? Identifier(string title) => Code(title) is { } code && !NoIdentifier().IsMatch(code) ? code : null;
 
     public double? Number(string title) => (double?)cells.Number(title);
@@ -36,7 +36,7 @@ internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> pr
     public double? Degrees(string title) => cells.Degrees(title);
 
     /// <summary>An amount in a unit, which may stand in the cell or in the column of units. A count of drums is never converted.</summary>
-    /// <param name="others">It may be of another kind, which another field reads.</param>
+    /// <param name="others">The amount may be in a unit of another kind, which another field reads.</param>
     public double? Amount(string title, string unit, bool others = false)
     {
         if (Typed(title) is not { Length: > 0 } text)
@@ -59,7 +59,7 @@ internal sealed partial class CrossCells(Cells cells, IReadOnlyList<Division> pr
 
     public double? Day(string title) => cells.Moment(title) is { } at ? DateOnly.FromDateTime(at).DayNumber : null;
 
-    /// <summary>The first or last day of a term that stands in two columns, or whole in that of the last.</summary>
+    /// <summary>The first day of a term, which is given in its own column or as part of a range in the column of the last day.</summary>
     public double? TermStart(string first, string last) => Day(first) ?? cells.StartOfTerm(last)?.DayNumber;
 
     public double? TermEnd(string last) => cells.LastDay(last)?.DayNumber;

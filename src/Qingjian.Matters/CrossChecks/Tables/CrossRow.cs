@@ -11,10 +11,10 @@ internal sealed class CrossRow
     public long RowKey { get; init; }
     public string ImportId { get; init; } = "";
 
-    /// <summary>0 for the row itself. The rows into which it is taken apart, such as one for each sampler, count from 1.</summary>
+    /// <summary>0 for the row itself. The rows into which it is split, such as one for each sampler, count from 1.</summary>
     public int Part { get; init; }
 
-    /// <summary>Empty for a voided row, which only takes the place of its earlier self.</summary>
+    /// <summary>Empty for a voided row, which only supersedes the earlier row with its key.</summary>
     public string TableKey { get; init; } = "";
 
     /// <summary>Where it stands in its file.</summary>
@@ -140,7 +140,7 @@ internal sealed class CrossRow
         set => numbers[10] = value;
     }
 
-    /// <summary>Texts that belong together as one number.</summary>
+    /// <summary>Hashes several texts into one number.</summary>
     public static long Digest(params IEnumerable<string?> parts) =>
         System.Buffers.Binary.BinaryPrimitives.ReadInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\n', parts))));
 
@@ -175,18 +175,18 @@ internal sealed class CrossName
     public required string Name { get; init; }
     public required string Code { get; init; }
 
-    /// <summary>户号, or the number of a patch: what tells it from a namesake.</summary>
+    /// <summary>户号, or the number of a land patch, which distinguishes the party from others of the same name.</summary>
     public required string Account { get; init; }
 
     /// <summary>Its county where the row names one, else the area of the import.</summary>
     public required string Area { get; init; }
     public string? Industry { get; init; }
 
-    /// <summary>The source that the sender took its similar name for.</summary>
+    /// <summary>The source that the importing user matched to this similar name.</summary>
     public string? SourceId { get; init; }
 }
 
-/// <summary>Somebody has said on a hit which source a name or an account belongs to. It holds for later imports too.</summary>
+/// <summary>A manual assignment, made on a hit, of a name or an account to a source. It applies to later imports too.</summary>
 internal sealed class CrossAlias
 {
     public long Id { get; init; }

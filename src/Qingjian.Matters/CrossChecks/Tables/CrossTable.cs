@@ -20,7 +20,7 @@ internal sealed record CrossField(string Title, CrossKind Kind, Func<CrossCells,
 {
     public string Name => Title.Split('（')[0];
 
-    /// <summary>What other systems call the column, with blanks between.</summary>
+    /// <summary>The column's names in other systems, separated by blanks.</summary>
     public string Also { get; init; } = "";
     public string Hint { get; init; } = "";
     public bool Required { get; init; }
@@ -31,7 +31,7 @@ internal sealed record CrossField(string Title, CrossKind Kind, Func<CrossCells,
     /// <summary>It is worked out, and is neither in the template nor shown.</summary>
     public bool Derived { get; init; }
 
-    /// <summary>Which of the texts, or of the numbers, of a row holds it.</summary>
+    /// <summary>The index of the field among the texts, or among the numbers, of a row.</summary>
     public int Slot { get; init; }
 
     /// <summary>A value as pages and sentences show it.</summary>
@@ -62,7 +62,7 @@ internal sealed record CrossTable(string Key, string Name, string First, params 
     /// <summary>Heading of the column that names the party, then what others call it; empty for a table that nobody imports.</summary>
     public string Party { get; init; } = "";
 
-    /// <summary>The same of a second party.</summary>
+    /// <summary>The headings of the column that names a second party, in the same form.</summary>
     public string OtherParty { get; init; } = "";
 
     /// <summary>The field that tells its party from namesakes.</summary>
@@ -77,7 +77,7 @@ internal sealed record CrossTable(string Key, string Name, string First, params 
     /// <summary>Why a row does not count; null for one that does.</summary>
     public Func<CrossCells, string?>? Void { get; init; }
 
-    /// <summary>The table into which its rows are taken apart, and how.</summary>
+    /// <summary>The table into which its rows are split, and the function that splits them.</summary>
     public (CrossTable Table, Func<CrossCells, IEnumerable<Dictionary<string, object?>>> Of)? Parts { get; init; }
 
     /// <summary>What is stored. Slots follow the order of the columns, so a further column goes to the end.</summary>

@@ -3,8 +3,8 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.CrossChecks.Tables;
 
-/// <summary>Imports one of the tables. A row that matches no source is kept. A row of a later export takes the place of its earlier self, which counts again
-/// when that import is taken back.</summary>
+/// <summary>Imports one of the tables. A row that matches no source is stored too. A row of a later export supersedes the earlier row with its key, which
+/// counts again when that import is taken back.</summary>
 internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, ISources sources, IDivisions divisions) : IUndoingKind
 {
     public const string Heading = "数据碰撞",
@@ -130,7 +130,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
                 return null;
             }
 
-            // It counts once the whole file is in.
+            // A new row is stored as outdated, and counts only once the whole file is imported.
             CrossRow Row(int part, CrossTable of, Dictionary<string, object?> values) =>
                 new CrossRow
                 {
@@ -177,7 +177,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
 
     private IQueryable<CrossBatch> Batches(string importId) => db.Set<CrossBatch>().Where(batch => batch.ImportId == importId);
 
-    // Of each key of an import, the newest row counts; those of an import that is going do not.
+    // Marks the newest row of each key of an import as current, ignoring the rows of an import that is being removed.
     private Task<int> ChooseNewest(string importId, string going, CancellationToken ct)
     {
         var rows = db.Set<CrossRow>();
@@ -245,7 +245,7 @@ internal sealed partial class ImportCrossTable(CrossTable table, MattersDb db, I
         var account = table.Account is null ? "" : read.Values[table.Account] as string ?? "-";
         if (table.OfPlaces)
             return NameOf(cells, table.PartyTitle, "", account, area, null);
-        // The number of a permit begins with the code of its holder. That of a self-employed person is his identity number, and is not kept.
+        // The number of a permit begins with the code of its holder. A self-employed person's code is his identity number, and is not stored.
         var code = Plants.CodeOf(cells.Optional(CreditCode) ?? (table.Fields == CrossTables.Permits.Fields ? cells.Text("许可证编号") : ""));
         code = Company().Match(code) is { Success: true } company && !IdentityNumber().IsMatch(code) ? company.Value : "";
         return NameOf(

@@ -11,7 +11,7 @@ internal static partial class WasteCodes
     public static string? Written(string? text) =>
         NumberOf(text ?? "") is { } number && (int)number is var code ? $"{code % InClass / 1000:000}-{code % 1000:000}-{code / InClass:00}" : text;
 
-    /// <summary>The ranges that a licence covers: codes, whole classes, ranges and exceptions. A class behind which codes of it are named covers only
+    /// <summary>The ranges that a licence covers: codes, whole classes, ranges and exceptions. A class that is followed by some of its own codes covers only
     /// those.</summary>
     public static List<(double From, double To)> Covered(string text)
     {

@@ -12,7 +12,7 @@ internal static class CalendarTable
     private static readonly string[] Dates = ["date", "日期", "时间", "day"];
     private static readonly string[] Kinds = ["is_workday", "isworkday", "workday", "kind", "type", "是否工作日", "是否上班", "类型", "安排", "状态", "班休"];
 
-    // These say the opposite of a workday.
+    // Headings of columns in which a yes means a day off.
     private static readonly string[] Offs = ["isoffday", "is_off_day", "offday", "is_holiday", "isholiday", "是否放假", "是否休息", "是否节假日", "是否休息日"];
     private static readonly string[] Names = ["name", "source", "名称", "节日", "说明", "备注", "节假日名称"];
 
@@ -76,7 +76,7 @@ internal static class CalendarTable
         {
             return Refusal.OfField("calendar-json", "text", $"JSON 读不懂（第{fault.LineNumber + 1}行），请检查文件。");
         }
-        // Half a character is noticed only when its text is read.
+        // An unpaired surrogate is noticed only when its text is read.
         catch (InvalidOperationException)
         {
             return Refusal.OfField("calendar-json", "text", "JSON 里有不完整的字符，请检查文件。");
@@ -112,7 +112,7 @@ internal static class CalendarTable
         return days.Values.OrderBy(day => day.Date).ToList();
     }
 
-    // 调休 alone is said of the day off and of the day that makes up for it.
+    // 调休 alone is not accepted, because it is used both for the day off and for the day that makes up for it.
     private static bool? Workday(string kind) =>
         UserInput.Narrow(kind).ToLowerInvariant() switch
         {

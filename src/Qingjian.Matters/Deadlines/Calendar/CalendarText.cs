@@ -3,8 +3,8 @@ using System.Text.Unicode;
 
 namespace Qingjian.Matters.Deadlines.Calendar;
 
-/// <summary>Writes the days of an administrator's calendar as a law file. A whole year by day is taken, or only the days that differ from
-/// the plain week, as the notice of the State Council lists them; what lies between is taken for a cut file and refused.</summary>
+/// <summary>Writes the days of an administrator's calendar as a law file. It accepts either every day of a year, or only the days that differ from the plain
+/// week, as the notice of the State Council lists them. Anything in between is refused as a truncated file.</summary>
 internal static class CalendarText
 {
     private static readonly JsonSerializerOptions Writing = new() { WriteIndented = true, Encoder = JavaScriptEncoder.Create(UnicodeRanges.All) };
@@ -79,7 +79,7 @@ internal static class CalendarText
         return (year, text);
     }
 
-    /// <summary>The days without those of which the plain rule of the week says the same.</summary>
+    /// <summary>The days that differ from the plain week, and named holidays.</summary>
     public static IEnumerable<NamedDay> Special(IEnumerable<NamedDay> days) =>
         days.Where(day => day.Workday == Weekend(day.Date) || (!day.Workday && day.Name is not ("" or "周末")));
 

@@ -2,8 +2,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Matters.Deadlines.Calendar;
 
-/// <summary>载入工作日历: an administrator loads a year. Every open deadline that rests on it is worked out again in the same act; what moved is listed,
-/// and the earlier day stays on the time line.</summary>
+/// <summary>载入工作日历: an administrator loads a year. Every open deadline that depends on that year is recalculated in the same action; the deadlines that moved
+/// are listed, and the earlier date stays in the history.</summary>
 internal static class LoadCalendarYear
 {
     /// <param name="Text">The table as csv or JSON text; empty with <paramref name="File"/>.</param>
@@ -78,7 +78,7 @@ internal static class LoadCalendarYear
             var moved = new List<MovedDeadline>();
             foreach (var kind in running)
                 moved.AddRange(await kind.Recount(book, because, ct));
-            // The latest loading holds, so this one has to follow the others even if the clock was set back. The audit record has the clock's time.
+            // The latest loading applies, so this loading must sort after the others even if the clock was set back. The audit record has the clock's time.
             var earlier = await db.Set<CalendarYearRow>().Where(row => row.Year == year).Select(row => row.LoadedAt).ToListAsync(ct);
             db.Add(
                 new CalendarYearRow
@@ -116,7 +116,7 @@ internal static class LoadCalendarYear
                 )
                 .Publish(new CalendarYearLoaded(year));
             await db.Commit(audit, ct);
-            // Scopes that begin from here on count with the new year; what was open has been counted above.
+            // Scopes that begin from here on use the new year; open deadlines were recalculated above.
             law.Take(file);
             news.Notify(LoadedYears.Topic);
             foreach (var topic in new[] { "rules", "calendar", "cases", "clues", "inbox" })

@@ -3,7 +3,7 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Matters.Deadlines.Calendar;
 
-/// <summary>Gives the years that administrators loaded to the law of this program: at its start, and when another program loaded one.</summary>
+/// <summary>Applies the calendar years that administrators loaded to this process's law: at start-up, and when another process has loaded one.</summary>
 internal sealed class LoadedYears(MainDatabase database, ILawInForce law, ClusterNotifications news) : BackgroundService
 {
     public const string Topic = "calendar";

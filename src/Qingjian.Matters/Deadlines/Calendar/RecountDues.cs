@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Deadlines.Calendar;
 
-/// <summary>Keeps the <see cref="CountedDues"/> of all rooms in step with the calendar. As a job it finds a year that came with a new build, and finishes
-/// what a crash or somebody's act cut short.</summary>
+/// <summary>Keeps the <see cref="CountedDues"/> of all modules consistent with the calendar. As a job it finds a year that came with a new build, and finishes
+/// what a crash or a user's action interrupted.</summary>
 [Job(Title)]
 [StoredName("matters.recount-dues", Title = Title)]
 internal sealed class RecountDues(IServiceProvider scope) : IHandle<CalendarYearLoaded>, IRecurringJob

@@ -2,8 +2,8 @@ using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Matters.Drafting.Checking;
 
-/// <summary>Looks up each article, quotation, amount, time, name and number of an answer in what the model was shown. It finds out whether they stand there,
-/// not whether the answer says the right thing about them.</summary>
+/// <summary>Looks up each article, quotation, amount, time, name and number of an answer in what the model was shown. It checks only that they occur there, not
+/// that the answer says the right thing about them.</summary>
 internal sealed partial class AnswerCheck
 {
     private readonly Statutes statutes;
@@ -59,7 +59,7 @@ internal sealed partial class AnswerCheck
         {
             var within = all.FindAll(each => each.Mention.Start < quotation.End && each.Mention.End > quotation.Start);
             var (result, marked) = (LookUp(quotation), within.FindAll(each => !each.Result.Found));
-            // “十万元以下” stands letter for letter in 二十万元以下, so its amount stays marked.
+            // “十万元以下” occurs literally within 二十万元以下, so its amount stays marked as unconfirmed.
             if ((result.Found && marked.Count > 0) || within.Exists(each => each.Mention.Start < quotation.Start || each.Mention.End > quotation.End))
                 continue;
             all.RemoveAll(within.Contains);

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Drafting.Checking;
 /// <summary>Says to which citation an answer attributes an amount or a quotation.</summary>
 internal static partial class Attribution
 {
-    /// <param name="ofLaw">The words are a statement of law wherever they stand. Other words are so only behind a citation in their sentence.</param>
+    /// <param name="ofLaw">The words are a statement of law wherever they occur. Other words count as one only after a citation in their sentence.</param>
     /// <returns>Citations that stand in one list; none where the words are attributed to no article.</returns>
     public static List<CitedLaw> Of(Mention words, ScannedText answer, IEnumerable<CitedLaw> citations, bool ofLaw)
     {
@@ -28,7 +28,7 @@ internal static partial class Attribution
     [GeneratedRegex(@"\G(?<=违反了?)")]
     private static partial Regex Breached { get; }
 
-    // 处二万元罚款（见某法第十条）
+    // Matches the text before a citation that is appended to a statement, as in 处二万元罚款（见某法第十条）.
     [GeneratedRegex(@"^[^。\n]*(?:。?\((?:依据|根据|参?见)?:?|[。\n]*(?:法律)?依据[:是为]|,参?见)$")]
     private static partial Regex Appended { get; }
 }

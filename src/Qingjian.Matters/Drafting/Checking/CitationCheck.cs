@@ -2,7 +2,8 @@ using Qingjian.Matters.Handbook;
 
 namespace Qingjian.Matters.Drafting.Checking;
 
-/// <summary>Looks a citation up: the law must hold on the day, have the article with its 款 and 项, and the model must have been shown that article.</summary>
+/// <summary>Looks a citation up: the law must be in force on the day and have the article with its 款 and 项, and the model must have been shown that
+/// article.</summary>
 internal sealed class CitationCheck(Statutes statutes, AnswerSources sources)
 {
     private const int LongestExcerpt = 400;

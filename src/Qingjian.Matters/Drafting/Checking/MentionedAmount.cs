@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Drafting.Checking;
 /// <summary>A sum, multiple, share, period, count or measured value, or a range of them.</summary>
 /// <param name="Unit">One name for all spellings of a unit; empty for a number without one.</param>
 /// <param name="From">The same as <paramref name="To"/> for a single figure; null where it cannot be read, as in 十几万.</param>
-/// <param name="Bound">-1 where a single figure is said to be the least, 1 where it is the most.</param>
+/// <param name="Bound">-1 where a single figure is stated as a minimum, 1 where it is stated as a maximum.</param>
 internal sealed partial record MentionedAmount(int Start, int End, string Unit, decimal? From, decimal? To, int Bound) : Mention(MentionKind.Amount, Start, End)
 {
     private const string Digit = "零〇一二两三四五六七八九十壹贰叁肆伍陆柒捌玖拾貳參陸廿卅";
@@ -67,7 +67,8 @@ internal sealed partial record MentionedAmount(int Start, int End, string Unit, 
             : null;
     }
 
-    /// <summary>A range must stand in the source as that range. A single figure may be an end of one, but the lower end is no maximum.</summary>
+    /// <summary>A range must occur in the source as the same range. A single figure may match an end of a range, but a stated maximum cannot match the lower
+    /// end.</summary>
     public bool StandsIn(MentionedAmount source) =>
         From is not null
         && To is not null

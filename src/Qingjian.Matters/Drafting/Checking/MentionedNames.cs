@@ -7,7 +7,8 @@ internal static partial class MentionedNames
 {
     private const int Longest = 40;
 
-    /// <summary>A name is known by its last word, and reaches back to a word that leads up to names. Where none does, too much is taken, and marked.</summary>
+    /// <summary>A name is recognised by its last word, and extends back to a word that usually precedes names. Without such a word too much is taken, and the
+    /// name is marked as unconfirmed.</summary>
     public static IEnumerable<Mention> Bodies(string text)
     {
         var after = 0;
@@ -27,7 +28,7 @@ internal static partial class MentionedNames
             .Hits.Where(hit => hit.Kind is "姓名" or "称呼")
             .Select(hit => new Mention(MentionKind.Name, hit.Start, hit.Start + hit.Length));
 
-    /// <summary>What stands where a name or a date should: 张某, XX, ***, or a placeholder that the model made up.</summary>
+    /// <summary>Finds placeholders where a name or a date should be: 张某, XX, ***, or one that the model made up.</summary>
     public static IEnumerable<Mention> Blanks(string text) =>
         Blank.Matches(text).Select(match => new Mention(MentionKind.Name, match.Index, match.Index + match.Length));
 

@@ -24,11 +24,11 @@ internal sealed partial record MentionedTime(int Start, int End, int? Year, int?
         let minute = match.Value.EndsWith('半') ? 30 : Part(match, "minute")
         select new MentionedTime(match.Index, match.Index + match.Length, null, null, null, late ? hour + 12 : hour, minute);
 
-    /// <summary>Times that are not worked out: the source must have the same words.</summary>
+    /// <summary>Finds relative times. They are not calculated: the source must have the same words.</summary>
     public static IEnumerable<Mention> InWords(string text) =>
         Relative.Matches(text).Select(at => new Mention(MentionKind.Time, at.Index, at.Index + at.Length));
 
-    /// <summary>It may say less than its source, never more.</summary>
+    /// <summary>Whether a time in the source confirms this time, which may be less precise than the source but never more.</summary>
     /// <param name="year">The year that a source means when it gives none.</param>
     public bool StandsIn(MentionedTime source, int? year) =>
         (Year is null || Year == (source.Year ?? (Month is null ? null : year)))

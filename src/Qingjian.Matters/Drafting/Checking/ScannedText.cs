@@ -27,13 +27,13 @@ internal sealed partial class ScannedText
         Add(MentionedAmount.In(Rest));
     }
 
-    /// <summary>As it is shown.</summary>
+    /// <summary>The text as it is shown.</summary>
     public string Visible { get; }
 
     /// <summary>With half-width signs; all positions count in this text.</summary>
     public string Plain { get; }
 
-    /// <summary>What no mention has taken.</summary>
+    /// <summary>The text with the characters of all mentions blanked out.</summary>
     public string Rest { get; private set; }
 
     public IReadOnlyList<Mention> Mentions => mentions;
@@ -51,7 +51,7 @@ internal sealed partial class ScannedText
         Rest = new(rest);
     }
 
-    /// <summary>Where it stands in <see cref="Visible"/>.</summary>
+    /// <summary>The range of a mention in <see cref="Visible"/>.</summary>
     public (int Start, int Length) Shown(Mention mention) => plain.Typed(mention.Start, mention.End);
 
     /// <summary>The mention, widened on both sides up to one of these characters.</summary>

@@ -38,7 +38,7 @@ internal static partial class VisibleText
     [GeneratedRegex(@"(?<!_)(_{1,2})([^_\n]{1,200})\1|(\*{3})(?<2>[^*\n，。、]{1,40})\*{3}")]
     private static partial Regex Emphasis { get; }
 
-    // Three stars that stand alone are something masked, which is marked.
+    // Stars left over from markup. Three stars alone stand for masked text, so they stay and are marked as unconfirmed.
     [GeneratedRegex(@"(?<!\*)(?:\*{1,2}|\*{4})(?!\*)")]
     private static partial Regex Stars { get; }
 

@@ -3,10 +3,10 @@ using static Qingjian.Matters.Forms.XlsForms.XlsSheet;
 namespace Qingjian.Matters.Forms.XlsForms;
 
 /// <summary>One list of the choices sheet.</summary>
-/// <param name="Options">The name by which conditions know each choice, and the answer that is kept for it.</param>
+/// <param name="Options">For each choice, the name that conditions refer to and the answer that is stored.</param>
 internal sealed record XlsChoices(IReadOnlyList<(string Name, string Answer)> Options)
 {
-    /// <summary>How the lists of a downloaded checklist are named.</summary>
+    /// <summary>The prefix of list names in a downloaded checklist.</summary>
     public const string OwnList = "list_";
 
     /// <summary>All lists of a sheet by name.</summary>
@@ -18,12 +18,12 @@ internal sealed record XlsChoices(IReadOnlyList<(string Name, string Answer)> Op
         return lists.Where(list => list.Key.Length > 0).ToDictionary(list => list.Key, Of);
     }
 
-    /// <summary>The same list with the answers yes, no and na; null where it does not mean 是, 否 and perhaps 不适用.</summary>
+    /// <summary>Converts the list to the answers yes, no and na; null if its choices do not mean 是, 否 and optionally 不适用.</summary>
     public XlsChoices? AsYesOrNo(string list)
     {
         if (list.StartsWith(OwnList, StringComparison.Ordinal) && Options is [("c1", _), ..])
             return null;
-        // What people read decides before what it is called: 1 and 0 may stand for 是 and 否.
+        // The label takes precedence over the name: the names 1 and 0 may stand for 是 and 否.
         var meant = Options.Select(option => Meaning(option.Answer) ?? Meaning(option.Name)).ToList();
         return meant.Contains(null) || !meant.Contains("yes") || !meant.Contains("no") || meant.Distinct().Count() < meant.Count
             ? null

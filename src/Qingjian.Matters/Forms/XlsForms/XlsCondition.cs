@@ -3,10 +3,11 @@ using Lists = System.Collections.Generic.List<System.Collections.Generic.List<Qi
 
 namespace Qingjian.Matters.Forms.XlsForms;
 
-/// <summary>A question that a condition may look at, with the names of its choices.</summary>
+/// <summary>A question that a condition may refer to, with the names of its choices.</summary>
 internal sealed record XlsKnown(FormQuestion Question, XlsChoices? Choices);
 
-/// <summary>Reads an expression of XLSForm: comparisons and <c>selected()</c>, joined by and, or, not and brackets. It reads all of it or nothing.</summary>
+/// <summary>Parses an XLSForm expression: comparisons and <c>selected()</c>, joined by and, or, not and brackets. An expression is either parsed in full or
+/// rejected.</summary>
 internal sealed partial class XlsCondition
 {
     private const int MaxTests = 200;
@@ -20,16 +21,16 @@ internal sealed partial class XlsCondition
 
     private XlsCondition(string text, Func<string, XlsKnown?> find)
     {
-        // Signs are read in half width, and quoted text as it stands, behind one straight quote.
+        // Operators are converted to half width. Quoted text is kept unchanged and marked by one leading straight quote.
         words = new(
             Quoted().Split(text).SelectMany((part, at) => at % 2 == 1 ? ["'" + part[1..^1]] : Word().Matches(UserInput.Narrow(part)).Select(word => word.Value))
         );
         this.find = find;
     }
 
-    /// <summary>The condition, or in the refusal why it is not understood.</summary>
+    /// <summary>Parses a condition, or returns a refusal that says why it is not understood.</summary>
     /// <param name="text">As typed.</param>
-    /// <param name="find">The question of a name, or of the dot; null where it may not be looked at.</param>
+    /// <param name="find">Finds the question for a name or for the dot; returns null if the condition may not refer to it.</param>
     public static Outcome<FormCondition> Read(string text, Func<string, XlsKnown?> find) =>
         Tried(() =>
         {
@@ -38,7 +39,7 @@ internal sealed partial class XlsCondition
             return reader.words.Count == 0 ? lists : throw new FormatException(Unknown);
         });
 
-    /// <summary>The condition that both hold.</summary>
+    /// <summary>Builds the condition that is true when both conditions are true.</summary>
     public static Outcome<FormCondition> Both(FormCondition one, FormCondition other) =>
         Tried(() => And([.. one.AnyOf.Select(tests => tests.ToList())], [.. other.AnyOf.Select(tests => tests.ToList())]));
 
@@ -134,7 +135,7 @@ internal sealed partial class XlsCondition
                 : Checked(known, new(known.Question.Id, comparison, right.Text, false, true, null));
         if (comparison == FormComparison.Equal && right.Text.Length == 0)
             return Not(Test(known, FormComparison.Answered, ""));
-        // Several choices equal a name only when it alone is chosen.
+        // The answer to a multiple-choice question equals a name only if that choice is the only one selected.
         if (comparison == FormComparison.Equal && several)
             return And(Test(known, comparison, right.Text), Checked(known, new(known.Question.Id, comparison, "1", false, true, null)));
         return Test(known, comparison, right.Text);

@@ -3,17 +3,17 @@ using static Qingjian.Matters.Forms.XlsForms.XlsSheet;
 
 namespace Qingjian.Matters.Forms.XlsForms;
 
-/// <summary>An XLSForm read as a form, as far as <c>docs/rules/matters/checklists.md</c> states.</summary>
-/// <param name="Form">What it asks.</param>
+/// <summary>A form read from an XLSForm, to the extent that <c>docs/rules/matters/checklists.md</c> describes.</summary>
+/// <param name="Form">The form and its questions.</param>
 /// <param name="Remarks">What was left out or read otherwise than another program would, each with its place.</param>
 internal sealed record XlsForm(FormDefinition Form, IReadOnlyList<string> Remarks)
 {
-    /// <summary>Most rows of one sheet, the headings not counted.</summary>
+    /// <summary>The maximum number of rows in one sheet, not counting the headings.</summary>
     public const int MaxRows = 5000;
 
     private const int MaxRemarks = 500;
 
-    /// <summary>Reads a workbook. Only one without questions or with too many is refused. The stream must be able to seek.</summary>
+    /// <summary>Reads a workbook. It is refused only if it has no questions or too many. The stream must be seekable.</summary>
     public static Outcome<XlsForm> Read(Stream content, KnownCodes codes)
     {
         if (!SheetReader.ReadAll(content).Try(out var tables, out var why))
@@ -61,7 +61,7 @@ internal sealed record XlsForm(FormDefinition Form, IReadOnlyList<string> Remark
         );
     }
 
-    // A cell that became a number has lost its leading nought: 0810 reads 810, and 0313 (pigs) reads 313 (steel rolling).
+    // A cell stored as a number has lost its leading zero: 0810 reads 810, and 0313 (pigs) reads 313 (steel rolling).
     private static string? Industry(XlsRow row, string typed, KnownCodes codes)
     {
         var code = typed.Length > 2 && char.IsAsciiLetter(typed[0]) ? typed[1..] : typed;

@@ -55,7 +55,7 @@ internal static class XlsFormWriter
             yield return ["end_group"];
     }
 
-    // In the order of XlsWords.Survey.
+    // The cells follow the order of XlsWords.Survey.
     private static string?[] Row(FormQuestion question, FormDefinition form) =>
         [
             question.AnswerType switch

@@ -3,7 +3,7 @@ using static Qingjian.Matters.Forms.XlsForms.XlsSheet;
 
 namespace Qingjian.Matters.Forms.XlsForms;
 
-/// <summary>What one row of the survey sheet says of its question, apart from where it stands and its conditions.</summary>
+/// <summary>Reads a question from one row of the survey sheet, except for its position and its conditions.</summary>
 internal static partial class XlsQuestion
 {
     public static FormQuestion Read(XlsRow row, string type, AnswerType kind, XlsChoices? choices)
@@ -87,7 +87,7 @@ internal static partial class XlsQuestion
         return kinds;
     }
 
-    // One on each line, as 简称：语句. A line without a colon is both.
+    // Reads one fact per line, written as 简称：语句. A line without a colon serves as both label and sentence.
     private static List<FormFact> Facts(XlsRow row) =>
         [
             .. from line in row.Text("facts").Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)

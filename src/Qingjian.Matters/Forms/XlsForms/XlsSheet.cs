@@ -1,11 +1,11 @@
 namespace Qingjian.Matters.Forms.XlsForms;
 
-/// <summary>One sheet of an XLSForm by the names of its columns. Every filled column is read or remarked on.</summary>
+/// <summary>One sheet of an XLSForm, accessed by column name. Every non-empty column is either read or reported in a remark.</summary>
 internal sealed partial class XlsSheet
 {
     private const int MaxRowsNamed = 10;
 
-    // For each name its columns, the best language first.
+    // The column indexes for each name, with the preferred language first.
     private readonly Dictionary<string, List<int>> columns = [];
     private readonly List<string> remarks;
     private readonly string name;
@@ -16,7 +16,7 @@ internal sealed partial class XlsSheet
     public XlsSheet(SheetTable table, IReadOnlyCollection<string> known, List<string> remarks)
     {
         (this.remarks, name) = (remarks, table.Name.Trim());
-        // The standard's own names weigh more than a row of Chinese ones above or below them.
+        // When finding the heading row, the standard's own column names outweigh a row of Chinese names above or below them.
         var heads = table.Rows.Take(5).MaxBy(row => row.Cells.Where(cell => known.Contains(Heading.Of(cell).Name)).Sum(cell => cell[0] < 128 ? 10 : 1))!;
         var below = table.Rows.Where(row => row.Number > heads.Number).ToList();
         Rows = [.. below.Select(row => new XlsRow(this, row))];
@@ -85,7 +85,7 @@ internal sealed partial class XlsSheet
         }
     }
 
-    /// <summary>A word of the standard, however it was typed.</summary>
+    /// <summary>Normalises a keyword of the standard to lower case and half width.</summary>
     public static string Lower(string typed) => string.Concat(UserInput.Narrow(typed).Select(char.ToLowerInvariant));
 
     /// <summary>One row below the headings.</summary>
@@ -103,7 +103,7 @@ internal sealed partial class XlsSheet
             return "";
         }
 
-        /// <summary>The same, null for an empty cell.</summary>
+        /// <summary>The text of a cell; null for an empty cell.</summary>
         public string? TextOr(string column) => Text(column) is { Length: > 0 } text ? text : null;
 
         /// <summary>Several codes in one cell, in half width.</summary>
@@ -120,7 +120,7 @@ internal sealed partial class XlsSheet
             return flag == true;
         }
 
-        /// <summary>The text made fit to be the name of a question or a form.</summary>
+        /// <summary>Converts the text of a cell to a valid name for a question or a form.</summary>
         public string Name(string column)
         {
             var typed = UserInput.Narrow(Text(column));

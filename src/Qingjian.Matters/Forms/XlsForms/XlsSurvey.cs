@@ -72,7 +72,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
             row.Remark("type", "这种重复不支持，按普通分组导入，里面的题只问一遍。");
         var (when, sure) = Condition(row);
         var title = open.Count < DeepestGroup ? UserInput.Line(Words(row, "label")) : "";
-        // All questions of a repeat stand under one heading, so a group inside it names itself before each of them.
+        // All questions of a repeat share one heading, so the title of a group inside a repeat becomes a prefix of each of its questions.
         open.Push(
             around.Repeat is null
                 ? new(row, Joined(around.Title, title), "", when, sure, null)
@@ -89,7 +89,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
         if (!lists.TryGetValue(name, out var list) || list.Options.Count >= ChecklistFlaws.MaxChoices + (orOther ? 0 : 1))
         {
             row.Remark("type", $"{(list is null ? $"文件里没有名为“{name}”的选项列表" : $"选项超过{ChecklistFlaws.MaxChoices}个")}，按文字题导入。");
-            // Conditions know its answers by names that nobody will type, so none of them is understood.
+            // Conditions refer to this question's answers by choice names that nobody will type, so none of those conditions is imported.
             var text = Ask(row, "", AnswerType.Text, null);
             known[UserInput.Narrow(row.Text("name"))] = text with { Choices = new([]) };
             return;
@@ -124,7 +124,7 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
         if (label.Length == 0 && hint.Length == 0)
             row.Remark("label", "没有问题的文字，暂用它的名称，请改写。");
         var (when, sure) = Condition(row);
-        // An officer is not made to answer what may not apply.
+        // A question that may not apply is not made mandatory.
         var question = Add(
             row,
             read with
@@ -221,11 +221,11 @@ internal sealed partial class XlsSurvey(IReadOnlyDictionary<string, XlsChoices> 
     [GeneratedRegex("^(?:start|end|today|deviceid|imei|phonenumber|simserial|subscriberid|username|email|audit|start-geopoint)$")]
     private static partial Regex Metadata();
 
-    /// <param name="Row">That opens it; null outside all groups.</param>
+    /// <param name="Row">The row that opens the group; null outside all groups.</param>
     /// <param name="Title">Heading of its questions; may be empty.</param>
-    /// <param name="Prefix">What stands before each of its questions; may be empty.</param>
+    /// <param name="Prefix">The text placed before each of its questions; may be empty.</param>
     /// <param name="When">Its condition together with those of the groups around it.</param>
     /// <param name="Sure">All those conditions were understood.</param>
-    /// <param name="Repeat">The repeat that it is or lies in.</param>
+    /// <param name="Repeat">The id of the repeat that the group is, or is nested in.</param>
     private sealed record Group(XlsRow? Row, string Title, string Prefix, FormCondition? When, bool Sure, string? Repeat);
 }

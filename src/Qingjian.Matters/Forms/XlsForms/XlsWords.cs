@@ -2,10 +2,10 @@ using Qingjian.Judgement.Forms;
 
 namespace Qingjian.Matters.Forms.XlsForms;
 
-/// <summary>What reader and writer of an XLSForm agree on.</summary>
+/// <summary>The column names and keywords shared by the XLSForm reader and writer.</summary>
 internal static class XlsWords
 {
-    /// <summary>Columns of the survey sheet with their widths: those of the standard, then the house's own.</summary>
+    /// <summary>Columns of the survey sheet with their widths: those of the standard, then this program's own.</summary>
     public static readonly (string Name, double Width)[] Survey =
     [
         ("type", 22),
@@ -57,7 +57,7 @@ internal static class XlsWords
         (RecordPart.Other, "其他"),
     ];
 
-    /// <summary>The types that need no list; of several for one kind, the first is written.</summary>
+    /// <summary>The types that need no choice list. If several types map to one kind, the writer uses the first.</summary>
     public static readonly (string Type, AnswerType Kind)[] Types =
     [
         ("text", AnswerType.Text),
@@ -90,7 +90,7 @@ internal static class XlsWords
         (">=", FormComparison.AtLeast),
     ];
 
-    /// <summary>Older and Chinese names of columns, and today's.</summary>
+    /// <summary>Maps older and Chinese column names to the current ones.</summary>
     public static readonly Dictionary<string, string> OlderColumns = new()
     {
         ["relevance"] = "relevant",

@@ -2,7 +2,7 @@ namespace Qingjian.Matters.Handbook.Loading;
 
 /// <summary>A text split into articles.</summary>
 /// <param name="Before">The lines before the first article: title, note, table of contents.</param>
-/// <param name="Articles">In the order of their numbers; one that stands twice is there twice.</param>
+/// <param name="Articles">In the order of their numbers; an article that appears twice is listed twice.</param>
 /// <param name="Remarks">What was left out or could be read in two ways.</param>
 internal sealed record SplitText(IReadOnlyList<string> Before, IReadOnlyList<StatuteArticle> Articles, IReadOnlyList<string> Remarks);
 
@@ -52,7 +52,7 @@ internal sealed partial class ArticleSplitter
     /// <summary>第十七条之一 for 第17条之一; null for anything else.</summary>
     public static string? LabelOf(string typed) => ArticleMark.Match(typed) is { Success: true } mark && mark.Length == typed.Length ? Label(mark) : null;
 
-    /// <summary>17 or 十七; nought for what is no number up to 9999.</summary>
+    /// <summary>Parses 17 or 十七; zero for anything that is not a number up to 9999.</summary>
     public static int NumberOf(string written) =>
         int.TryParse(StatuteNames.Narrow(written), CultureInfo.InvariantCulture, out var digits) ? digits
         : ChineseNumber.Read(written) is { } number && number < 10_000 ? (int)number
@@ -144,7 +144,8 @@ internal sealed partial class ArticleSplitter
         }
     }
 
-    // A broken line may begin with the number of an article that is only mentioned. The next in order, set off by a blank, is never that.
+    // A wrapped line may begin with the number of an article that is only mentioned. The next number in sequence, followed by a space, always starts an
+    // article.
     private bool Begins(Match mark, string rest, bool midSentence, bool afterNote)
     {
         var number = NumberOf(mark.Groups["number"].Value);
@@ -154,7 +155,8 @@ internal sealed partial class ArticleSplitter
         return mark.Groups["blank"].Success && rest.Length > 0 ? next || !midSentence : (!midSentence || (next && afterNote)) && !Mention.IsMatch(rest);
     }
 
-    // Where the count begins again at 1, the file holds several texts: a decision to amend before the law, or a table of contents that lists articles.
+    // If the numbering restarts at 1, the file contains several texts, such as a decision to amend before the law, or a table of contents that lists articles.
+    // The longest text is chosen.
     private List<Draft> MainRun(List<string> remarks)
     {
         var runs = new List<List<Draft>>();
@@ -168,11 +170,11 @@ internal sealed partial class ArticleSplitter
         return runs.MaxBy(run => run.Sum(draft => draft.Lines.Sum(line => line.Text.Length))) ?? [];
     }
 
-    // What stands after the last full stop of the law is a signature, or the foot of a web page.
+    // Text after the last full stop of the law is a signature or the footer of a web page.
     private void CutTail(Draft last)
     {
         var end = last.Lines.FindLastIndex(line => Finished.IsMatch(line.Text) || StatuteParagraph.ItemMark.IsMatch(line.Text));
-        // The article that puts the law in force has no items: a line that ends in a colon is none of its own.
+        // The article that puts the law in force has no items, so a line that ends in a colon does not belong to it.
         if (last.Lines is [var first, ..] && first.Text.Contains("施行", StringComparison.Ordinal))
             end = last.Lines.FindLastIndex(line => line.Text.EndsWith('。'));
         if (end < 0)
@@ -202,15 +204,15 @@ internal sealed partial class ArticleSplitter
 
     private static string Tight(string text) => text.Replace(" ", "", StringComparison.Ordinal);
 
-    /// <param name="Lead">Signs before its text on the line: the number of the article.</param>
+    /// <param name="Lead">The number of characters before the text on the line, taken up by the article number.</param>
     private sealed record Line(string Text, bool Indented, bool AfterBlank, int Lead = 0);
 
     private sealed record Draft(int Number, string Label, string Heading, Line First, List<Line> Lines);
 
-    /// <summary>How a text tells a new paragraph from a line that was broken at the margin.</summary>
-    /// <param name="Width">Signs in a full line; null where each paragraph is one line.</param>
-    /// <param name="Indents">Paragraphs are indented, and broken lines are not.</param>
-    /// <param name="Spaces">Paragraphs follow an empty line, and broken lines do not.</param>
+    /// <summary>How a text distinguishes a new paragraph from a line that was wrapped at the margin.</summary>
+    /// <param name="Width">Characters in a full line; null if each paragraph is one line.</param>
+    /// <param name="Indents">Paragraphs are indented, and wrapped lines are not.</param>
+    /// <param name="Spaces">Paragraphs follow an empty line, and wrapped lines do not.</param>
     private sealed record Layout(int? Width, bool Indents, bool Spaces)
     {
         public static Layout Of(List<Draft> drafts)
@@ -245,7 +247,7 @@ internal sealed partial class ArticleSplitter
             return last.Text[^1] is '；' or ';' ? (true, true) : (false, last.Lead + last.Text.Length < Width - 2);
         }
 
-        // Not the （二） of 第（二）项, and not the 1.5 of an amount.
+        // Whether the line starts an item. Neither the （二） of 第（二）项 nor the 1.5 of an amount does.
         private static bool IsItem(Line last, Line line) =>
             StatuteParagraph.ItemMark.Match(line.Text) is { Success: true } mark
                 ? Finished.IsMatch(last.Text) || (last.Text[^1] is not ('第' or '、' or '至' or '和') && line.Text[mark.Length..] is not ['项' or '、', ..])

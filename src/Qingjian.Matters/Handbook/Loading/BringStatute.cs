@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Handbook.Loading;
 
-/// <summary>导入: an uploaded law, or pasted articles, become a draft that waits for its second person.</summary>
+/// <summary>导入: an uploaded law, or pasted articles, become a draft that waits for a second person to confirm it.</summary>
 internal sealed class BringStatute(MattersDb db, Workflow<StatuteText> workflow, Statutes statutes, Rulebook book, IInstallationArea area, FileStore files)
 {
     public const int LongestPaste = 50_000;
@@ -12,7 +12,7 @@ internal sealed class BringStatute(MattersDb db, Workflow<StatuteText> workflow,
         [FormField("施行日期", Optional = true, Hint = "不填则补入这部法规现有的最新版本；还没有任何版本的要填")] DateOnly? FirstDay = null
     );
 
-    /// <param name="Faults">What has to be mended before it can be confirmed.</param>
+    /// <param name="Faults">The faults to fix before the text can be confirmed.</param>
     internal sealed record Brought(string Id, string Title, int Articles, IReadOnlyList<string> Faults);
 
     public async Task<Outcome<Brought>> OfFile(IFormFile file, CancellationToken ct)
@@ -81,7 +81,8 @@ internal sealed class BringStatute(MattersDb db, Workflow<StatuteText> workflow,
         return new Brought(text.Id, text.Title, text.ArticleCount, text.Faults());
     }
 
-    // The versions at hand, then the wording that the catalogue means. A basis under a regulation may end while the regulation stays.
+    // Lists the periods of the loaded versions, then those of the wording that the catalogue refers to. A basis under a regulation may end while the regulation
+    // stays in force.
     private List<(DateOnly First, DateOnly? Last)> KnownDays(string name)
     {
         var bases = book.Causes(db.Today).All.Where(cause => cause.PenaltyArticle.StartsWith($"{name}第", StringComparison.Ordinal)).ToList();

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Handbook.Loading;
 
-/// <summary>启用: a second person has compared it with the original. It takes the place of the text that it corrects, and a whole text also that of
-/// all others of its law and first day.</summary>
+/// <summary>启用: a second person has compared the text with the original. It replaces the text that it corrects; a whole text also replaces all other texts with
+/// the same law and first day.</summary>
 internal sealed class ConfirmStatute(MattersDb db, IInstallationArea area) : StatuteAct<EmptyRequest>(area)
 {
     public override async Task<Refusal?> Guard(StatuteText entity, UnitOfWork work)

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Handbook.Loading;
 
-/// <summary>更正: a copy becomes a draft. The text stays as it is until a second person confirms the copy. So a law gets its last day, too, and a text
-/// that was withdrawn by mistake comes back.</summary>
+/// <summary>更正: creates a draft copy. The text stays unchanged until a second person confirms the copy. This is also how a law gets its last day, and how a
+/// text withdrawn by mistake is restored.</summary>
 internal sealed class CorrectStatute(MattersDb db, IInstallationArea area) : StatuteAct<ReasonRequest>(area)
 {
     public override async Task<Refusal?> Guard(StatuteText entity, UnitOfWork work) =>

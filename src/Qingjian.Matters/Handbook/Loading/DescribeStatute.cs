@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Handbook.Loading;
 
-/// <summary>修改登记内容: which law a draft is, and for which days it holds.</summary>
+/// <summary>修改登记内容: sets which law a draft is, and the days on which it is in force.</summary>
 internal sealed class DescribeStatute(Statutes statutes, IInstallationArea area) : StatuteAct<DescribeStatute.Request>(area)
 {
     internal sealed record Request(
@@ -14,7 +14,7 @@ internal sealed class DescribeStatute(Statutes statutes, IInstallationArea area)
         [FormField("题注或者文号", Optional = true, MaxLength = StatuteHead.LongestNote)] string? Document = null
     ) : IRequest;
 
-    /// <summary>Why no law can have these days.</summary>
+    /// <summary>Refuses first and last days that no law can have.</summary>
     public static Refusal? Unfit(DateOnly? first, DateOnly? last) =>
         first?.Year is < 1949 or > 2200 ? Refusal.OfField("statute-days", "firstDay", "施行日期的年份不对，请改正。")
         : last < first || last?.Year > 2200 ? Refusal.OfField("statute-days", "lastDay", "最后有效日不能早于施行日期，年份也要正确，请改正。")
@@ -25,7 +25,7 @@ internal sealed class DescribeStatute(Statutes statutes, IInstallationArea area)
         if (Unfit(request.FirstDay, request.LastDay) is { } why)
             return Task.FromResult<Refusal?>(why);
         var title = StatuteNames.Unbracketed(request.Title);
-        // A name that followed from the old title follows from the new one.
+        // If the name was derived from the old title, it is derived again from the new title.
         var named = UserInput.Text(request.Name) is { Length: > 0 } typed && (typed != entity.Name || typed != statutes.NameOf(entity.Title)) ? typed : title;
         if (statutes.NameOf(named) is not { Length: > 0 } name || title.Length == 0)
             return Task.FromResult<Refusal?>(Refusal.OfField("statute-name", "title", "请填写法规的全称。"));

@@ -3,15 +3,15 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Matters.Handbook.Loading;
 
-/// <summary>Gives the confirmed texts to the <see cref="Statutes"/> of this program: at its start, and when any program has changed them. They are kept
-/// apart from the bureau's law files, which are checked at each start, are never taken back, and make every open matter be worked out again.</summary>
+/// <summary>Loads the confirmed texts into this program's <see cref="Statutes"/> at start-up and whenever any program changes them. They are stored separately
+/// from the bureau's law files, which are checked at each start, are never withdrawn, and cause every open matter to be recalculated.</summary>
 internal sealed class LoadedStatutes(MainDatabase database, Statutes statutes, ClusterNotifications news) : BackgroundService
 {
     private const string Topic = "statutes";
     private readonly SemaphoreSlim mutex = new(1);
     private List<string> taken = [];
 
-    /// <summary>After an act was committed: it holds here at once, and in the other programs in a moment.</summary>
+    /// <summary>Call after an action was committed: the change takes effect in this program at once, and in the other programs in a moment.</summary>
     public Task Changed()
     {
         news.Notify(Topic);

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Handbook.Loading;
 
-/// <summary>改正条文: pasted articles take the place of those with their numbers in a draft, or fill its gaps.</summary>
+/// <summary>改正条文: pasted articles replace the articles with the same numbers in a draft, or fill its gaps.</summary>
 internal sealed class MendArticles(IInstallationArea area) : StatuteAct<MendArticles.Request>(area)
 {
     internal sealed record Request(

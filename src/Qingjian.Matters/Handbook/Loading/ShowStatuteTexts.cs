@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Handbook.Loading;
 
-/// <summary>The list of what was brought in, and what the second person reads before he confirms one.</summary>
+/// <summary>The list of imported texts, and the preview that the second person reads before confirming a text.</summary>
 internal static class ShowStatuteTexts
 {
     internal sealed record Row(
@@ -22,13 +22,13 @@ internal static class ShowStatuteTexts
         long Version
     );
 
-    /// <param name="Faults">What stands in the way of confirming it.</param>
-    /// <param name="Remarks">What to look at.</param>
+    /// <param name="Faults">The faults that prevent confirmation.</param>
+    /// <param name="Remarks">Points for the reviewer to check.</param>
     /// <param name="Against">First day of the version with which a draft is compared; null where there is none.</param>
-    /// <param name="Changes">Articles that differ from that version, or that it has and a whole draft lacks.</param>
-    /// <param name="Added">How many articles that version does not have.</param>
+    /// <param name="Changes">Articles that differ from the compared version, or that are in that version but missing from a whole draft.</param>
+    /// <param name="Added">The number of articles that the compared version does not have.</param>
     /// <param name="Differences">Where the catalogue would disagree with this law.</param>
-    /// <param name="CorrectionId">The draft that is to correct it.</param>
+    /// <param name="CorrectionId">The pending draft that corrects this text.</param>
     internal sealed record Preview(
         IReadOnlyList<StatuteArticle> Articles,
         IReadOnlyList<string> Faults,
@@ -112,7 +112,7 @@ internal static class ShowStatuteTexts
             );
     }
 
-    // A wrong name or day does no visible harm: the text is just never quoted.
+    // A wrong name or day causes no visible error, because the text is just never quoted. These warnings point it out.
     private static IEnumerable<string> Consequences(StatuteText text, List<Statute> versions, CatalogueCheck? check)
     {
         if (check is { Agreeing: 0, Unchecked: 0, Differences.Count: 0 } && versions.Count == 0)

@@ -6,13 +6,13 @@ using AngleSharp.Text;
 
 namespace Qingjian.Matters.Handbook.Loading;
 
-/// <summary>Reads a law out of a Word document, a web page or plain text. The content tells which it is, not the name.</summary>
+/// <summary>Reads a law from a Word document, a web page or plain text. The format is detected from the content, not from the file name.</summary>
 internal static partial class StatuteFile
 {
-    /// <summary>Bytes of a file.</summary>
+    /// <summary>The maximum size of a file in bytes.</summary>
     public const int Largest = 10 << 20;
 
-    /// <summary>Signs of its text: some six times the 生态环境法典.</summary>
+    /// <summary>The maximum number of characters in the text: about six times the 生态环境法典.</summary>
     public const int Longest = 1_000_000;
 
     private const int MaxLines = 100_000;
@@ -62,10 +62,10 @@ internal static partial class StatuteFile
         return WithoutTags(text);
     }
 
-    /// <summary>What a web page shows; any other text as it is.</summary>
+    /// <summary>Returns the visible text of a web page; any other text is returned unchanged.</summary>
     public static string WithoutTags(string text) => Tag.IsMatch(text) ? OfPage(text) : text;
 
-    // Tag by tag, as a browser lays it out: blocks and breaks end a line, and the lines of the source count only within pre.
+    // Reads tag by tag, as a browser lays the page out: blocks and breaks end a line, and line breaks in the source count only within a pre element.
     private static string OfPage(string page)
     {
         var (text, hidden, kept) = (new StringBuilder(), false, false);

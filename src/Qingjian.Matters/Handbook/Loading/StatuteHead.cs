@@ -1,11 +1,11 @@
 namespace Qingjian.Matters.Handbook.Loading;
 
-/// <summary>What a law says of itself.</summary>
-/// <param name="Titled">The title stands in the text; else it is the name of the file.</param>
+/// <summary>The details that a law's own text gives: title, issuer, note and dates.</summary>
+/// <param name="Titled">Whether the title was found in the text; otherwise the file name is used.</param>
 /// <param name="Note">题注: the line in brackets below the title.</param>
 /// <param name="Changed">The last day on which, by the note, it was passed, published or amended.</param>
-/// <param name="Stated">The latest day from which the note or the last articles say that it holds.</param>
-/// <param name="Ends">One of its last articles says from when it holds.</param>
+/// <param name="Stated">The latest day on which, according to the note or the last articles, the law comes into force.</param>
+/// <param name="Ends">Whether one of the last articles says when the law comes into force.</param>
 internal sealed partial record StatuteHead(string Title, bool Titled, string Issuer, string Note, DateOnly? Changed, DateOnly? Stated, bool Ends)
 {
     public const int LongestNote = 1000;
@@ -38,7 +38,7 @@ internal sealed partial record StatuteHead(string Title, bool Titled, string Iss
         var top = noteAt >= 0 ? lines[..noteAt] : [.. lines.TakeWhile(line => line is not ['第', '一', '编' or '章', ..])];
         var at = top.FindLastIndex(line => TitleLine.IsMatch(StatuteNames.Unbracketed(line)));
         var title = at < 0 ? Path.GetFileNameWithoutExtension(fileName).Split('_')[0] : StatuteNames.Unbracketed(lines[at]);
-        // A long title stands on two or three lines at the very top.
+        // A long title takes up two or three lines at the very top.
         if (at is 1 or 2 && lines.Take(at).All(line => line.Length is >= 6 and <= 40 && !TitleLine.IsMatch(line) && IsPlain(line)))
             title = string.Concat(lines.Take(at)) + title;
         var closing = string.Concat(read.Articles.TakeLast(3).SelectMany(each => each.Paragraphs.Take(1)));
@@ -56,8 +56,8 @@ internal sealed partial record StatuteHead(string Title, bool Titled, string Iss
         static bool IsPlain(string line) => line.All(sign => char.IsLetter(sign) || sign == '、') && line[^1] is not ('令' or '号' or '告' or '库' or '网');
     }
 
-    /// <summary>The first day of this wording, where it can be told. The last article of an amended law keeps the day of the first wording, so that day
-    /// counts only if nothing was changed since.</summary>
+    /// <summary>Infers the first day of this wording, if possible. The last article of an amended law still gives the day of the first wording, so that day
+    /// counts only if nothing has been amended since.</summary>
     /// <param name="known">First days of the versions that the program knows of.</param>
     public (DateOnly? Day, string? Remark) FirstDay(IReadOnlyList<DateOnly> known)
     {

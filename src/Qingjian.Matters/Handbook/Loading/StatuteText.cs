@@ -15,15 +15,15 @@ internal enum StatuteTextState
     Withdrawn,
 }
 
-/// <summary>A law, or some of its articles, as the legal desk brought it in. Once it is confirmed it does not change: a correction is a further text.</summary>
+/// <summary>A law, or some of its articles, as the legal desk imported it. A confirmed text never changes: a correction is a new text.</summary>
 internal sealed class StatuteText : IStateful<StatuteTextState>, IInstallationWide
 {
-    /// <summary>Who may confirm one. Many bureaus have a single lawyer, so a head may.</summary>
+    /// <summary>The permissions that allow confirming a text. Many bureaus have a single lawyer, so a head may confirm too.</summary>
     public static readonly Permission[] Confirming = [Permission.ConfirmRules, Permission.DecideCases];
 
     public required string Id { get; init; }
 
-    /// <summary>By which the catalogue cites it.</summary>
+    /// <summary>The short name by which the catalogue cites the law.</summary>
     public required string Name { get; set; }
     public required string Title { get; set; }
     public string Issuer { get; set; } = "";
@@ -31,26 +31,26 @@ internal sealed class StatuteText : IStateful<StatuteTextState>, IInstallationWi
     /// <summary>题注: when it was passed and amended.</summary>
     public string Document { get; set; } = "";
 
-    /// <summary>First day of this wording; null where the text does not tell and nobody has entered it yet.</summary>
+    /// <summary>First day of this wording; null if the text does not state it and nobody has entered it yet.</summary>
     public DateOnly? FirstDay { get; set; }
     public DateOnly? LastDay { get; set; }
 
-    /// <summary>It has all articles, so that one which it lacks does not exist.</summary>
+    /// <summary>Whether the text has all articles, so that an article missing from it does not exist.</summary>
     public bool Whole { get; set; }
     public IReadOnlyList<StatuteArticle> Articles { get; set; } = [];
     public int ArticleCount { get; set; }
 
-    /// <summary>What was left out or guessed when it was read, for whoever confirms it.</summary>
+    /// <summary>Notes on what was left out or guessed during the import, for the person who confirms the text.</summary>
     public IReadOnlyList<string> Remarks { get; set; } = [];
 
     /// <summary>The file as it was uploaded; null for what was pasted.</summary>
     public string? FileId { get; init; }
     public string? FileName { get; init; }
 
-    /// <summary>The text whose place it takes when it is confirmed.</summary>
+    /// <summary>The text that this text replaces once it is confirmed.</summary>
     public string? CorrectsId { get; init; }
 
-    /// <summary>Who brought it in or changed it last, and so may not confirm it.</summary>
+    /// <summary>The person who imported or last changed the text, and who therefore may not confirm it.</summary>
     public string EnteredBy { get; set; } = "";
     public string EnteredByName { get; set; } = "";
     public DateTimeOffset EnteredAt { get; set; }
@@ -72,14 +72,14 @@ internal sealed class StatuteText : IStateful<StatuteTextState>, IInstallationWi
                 : [.. Confirming.Select(permission => new InboxEntry("核对并启用", EnteredAt) { Permission = permission, Except = [EnteredBy] })]
         );
 
-    /// <summary>Takes these articles, and notes who last had a hand in it.</summary>
+    /// <summary>Sets the articles and records who last edited the text.</summary>
     public StatuteText Enter(IReadOnlyList<StatuteArticle> articles, Caller by, DateTimeOffset at)
     {
         (Articles, ArticleCount, EnteredBy, EnteredByName, EnteredAt) = (articles, articles.Count, by.PersonId, by.Name, at);
         return this;
     }
 
-    /// <summary>What has to be mended before it can be confirmed.</summary>
+    /// <summary>Lists the faults to fix before the text can be confirmed.</summary>
     public List<string> Faults()
     {
         var faults = new List<string>();
@@ -95,7 +95,7 @@ internal sealed class StatuteText : IStateful<StatuteTextState>, IInstallationWi
         return faults;
     }
 
-    /// <summary>As it holds once it is confirmed.</summary>
+    /// <summary>Converts the text to the statute that applies once the text is confirmed.</summary>
     public Statute AsStatute(DateOnly firstDay) =>
         new(
             Name,
@@ -112,6 +112,6 @@ internal sealed class StatuteText : IStateful<StatuteTextState>, IInstallationWi
             Articles
         );
 
-    /// <summary>The first few of many places, for a sentence.</summary>
+    /// <summary>Joins the first few of many places, for use in a sentence.</summary>
     public static string Some(IReadOnlyList<string> places) => string.Join('、', places.Take(8)) + (places.Count > 8 ? $"等{places.Count}处" : "");
 }

@@ -19,8 +19,8 @@ internal sealed class WordText
     private readonly Dictionary<string, int?[]> counts = [];
     private readonly HashSet<(string, int)> restarted = [];
 
-    /// <summary>Null where it is too large.</summary>
-    /// <exception cref="InvalidDataException">It is no Word document.</exception>
+    /// <summary>Reads the text of the document; null if it is too large.</summary>
+    /// <exception cref="InvalidDataException">The file is not a Word document.</exception>
     public static string? Read(byte[] bytes) => Read(bytes, wrapped: false);
 
     private static string? Read(byte[] bytes, bool wrapped)
@@ -50,7 +50,7 @@ internal sealed class WordText
             else if (targets.TryGetValue(Value(block, "id") ?? "", out var target))
             {
                 var chunk = Entry(target is ['/', .. var rooted] ? rooted : $"word/{target}") ?? throw new InvalidDataException("A wrapped part is missing.");
-                // An empty part counts too, or a file could name it without end.
+                // An empty part counts against the limit too; otherwise a file could refer to it endlessly.
                 if ((left -= Math.Max(chunk.Length, MaxUnpacked / 200)) < 0 || Wrapped(chunk) is not { } page)
                     return null;
                 text.Append(page);
@@ -76,7 +76,8 @@ internal sealed class WordText
             : StatuteFile.WithoutTags(EncodedText.Read(WrappedPage.Unwrapped(bytes)) ?? "");
     }
 
-    // One element at a time: the tree of a long law would be many times its size. Nothing deep or vast is made into a tree.
+    // Reads one element at a time, because the tree of a long law would be many times its size. Elements that are too deep or too large are rejected before a
+    // tree is built.
     private static IEnumerable<XElement> Elements(ZipArchiveEntry? part, params string[] names)
     {
         if (part is null)
@@ -139,7 +140,7 @@ internal sealed class WordText
         var level = Whole(depth) ?? 0;
         if (listId is null || level > 8 || !lists.TryGetValue(listId, out var list) || Value(Child(list, "abstractNumId")) is not { } patternId)
             return "";
-        // Lists of one pattern count on together, unless one of them says that it starts again.
+        // Lists with the same pattern share one counter, unless a list says that it restarts.
         if (!counts.TryGetValue(patternId, out var count))
             counts[patternId] = count = new int?[9];
         var again = Whole(Value(Child(At(list, "lvlOverride", level), "startOverride")));

@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Handbook.Loading;
 /// <summary>A web page that was saved as one file with its pictures (MHTML, RFC 2557). Many sites offer such a file inside a Word document.</summary>
 internal static class WrappedPage
 {
-    /// <summary>The page itself; any other content as it is.</summary>
+    /// <summary>Extracts the page from MHTML; any other content is returned unchanged.</summary>
     public static byte[] Unwrapped(byte[] bytes)
     {
         var head = Encoding.ASCII.GetString(bytes, 0, Math.Min(bytes.Length, 1000)).Split("<html")[0];

@@ -2,13 +2,13 @@ using Qingjian.Judgement.Forms;
 
 namespace Qingjian.Matters.Help.Audits;
 
-/// <summary>提交自查. Each question answered with no becomes a problem to be mended.</summary>
+/// <summary>提交自查. Each question answered with no becomes a problem to be rectified.</summary>
 internal static class MakeAudit
 {
     /// <param name="FormId">Form in <c>law/checklists</c>.</param>
     /// <param name="Answers">At most one for each question.</param>
     /// <param name="MendBy">Needed where a problem was found.</param>
-    /// <param name="EnterpriseId">Needed only from somebody who looks at several enterprises.</param>
+    /// <param name="EnterpriseId">Needed only if the caller has access to several enterprises.</param>
     internal sealed record Request(string FormId, IReadOnlyList<FormAnswer> Answers, [SignerLabel("整改期限")] DateOnly? MendBy = null, string? EnterpriseId = null);
 
     internal sealed record Made(string Id, AuditState State, int Problems);
@@ -42,7 +42,7 @@ internal static class MakeAudit
         if (book.SelfChecksFor(firm.Industry, today).FirstOrDefault(each => each.Id == request.FormId) is not { } form)
             return Refusal.OfField("audit-form", "formId", "请从列表中选择自查表。");
         var answers = request.Answers.DistinctBy(answer => answer.ItemId).ToList();
-        // Photos belong to officers' evidence: here they may be left out.
+        // Photos are evidence for officers, so a self-check may leave them out.
         var pictured = form.Items.Select(item => item.Id).ToHashSet();
         if (form.Faults(answers, pictured).ToLookup(fault => fault.ItemId, fault => fault.Message) is { Count: > 0 } faults)
             return new Refusal("audit-answers", faults.First().First(), faults.ToDictionary(fault => fault.Key, fault => fault.ToArray()));

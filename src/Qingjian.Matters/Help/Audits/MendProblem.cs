@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Help.Audits;
 
-/// <summary>登记整改 of one problem; the last one ends the list.</summary>
+/// <summary>登记整改: records that one problem was rectified. Rectifying the last problem completes the self-check.</summary>
 internal sealed class MendProblem(FileStore files) : EntityAction<SelfAudit, MendProblem.Request>
 {
     /// <param name="Version">Version the page was shown.</param>

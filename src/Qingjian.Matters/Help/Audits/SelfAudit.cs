@@ -14,19 +14,19 @@ internal enum AuditState
     Mended,
 }
 
-/// <summary>What the enterprise found by itself, and how it mended it.</summary>
+/// <summary>A problem that the enterprise found by itself, and how the enterprise rectified it.</summary>
 /// <param name="ItemId">Question of the form.</param>
 /// <param name="Question">As asked.</param>
 /// <param name="Found">What was seen.</param>
 internal sealed record FoundProblem(string ItemId, string Question, string Found)
 {
-    /// <summary>What was done; null until it is mended.</summary>
+    /// <summary>What was done; null until the problem is rectified.</summary>
     public string? Mended { get; init; }
     public DateTimeOffset? MendedAt { get; init; }
     public IReadOnlyList<string> FileIds { get; init; } = [];
 }
 
-/// <summary>企业自查: a list of questions that an enterprise answers about itself. It keeps the form as it was asked.</summary>
+/// <summary>企业自查: a list of questions that an enterprise answers about itself. The form is stored as it was when answered.</summary>
 internal sealed class SelfAudit : IStateful<AuditState>, IOfEnterprise
 {
     public required string Id { get; init; }
@@ -38,7 +38,7 @@ internal sealed class SelfAudit : IStateful<AuditState>, IOfEnterprise
     public required IReadOnlyList<FormAnswer> Answers { get; init; }
     public required IReadOnlyList<FoundProblem> Problems { get; set; }
 
-    /// <summary>By when the enterprise means to have mended everything; null where nothing was found.</summary>
+    /// <summary>The day by which the enterprise intends to rectify everything; null if no problem was found.</summary>
     public DateOnly? MendBy { get; init; }
     public required string MadeBy { get; init; }
     public DateTimeOffset MadeAt { get; init; }
@@ -67,7 +67,7 @@ internal sealed class SelfAudit : IStateful<AuditState>, IOfEnterprise
         );
 }
 
-/// <summary>From the answers to the last mended problem.</summary>
+/// <summary>The workflow of a self-check, from its submission until the last problem is rectified.</summary>
 internal static class AuditStateMachine
 {
     public static readonly StateMachine<SelfAudit, AuditState> Table = new StateMachine<SelfAudit, AuditState>("self-audit", "企业自查").UserAction<MendProblem, MendProblem.Request>(

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Help.Lessons;
 
-/// <summary>确认已学: by whoever read it, in his own name.</summary>
+/// <summary>确认已学: each reader confirms the lesson in their own name.</summary>
 internal sealed class ConfirmLesson : EntityAction<Lesson, EmptyRequest>
 {
     public override Task<Refusal?> Guard(Lesson entity, UnitOfWork work) =>

@@ -16,7 +16,8 @@ internal enum LessonState
 /// <param name="At">When.</param>
 internal sealed record LessonReader(string PersonId, string Name, DateTimeOffset At);
 
-/// <summary>培训: what a bureau wants one enterprise to read by a day, and who there has read it. Published to many, each has its own.</summary>
+/// <summary>培训: material that a bureau wants one enterprise to read by a given day, and who there has read it. When it is published to many enterprises, each
+/// gets its own lesson.</summary>
 internal sealed class Lesson : IStateful<LessonState>, IOfEnterprise
 {
     public required string Id { get; init; }

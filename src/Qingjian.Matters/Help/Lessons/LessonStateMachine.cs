@@ -3,7 +3,7 @@ using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Matters.Help.Lessons;
 
-/// <summary>The first who confirms has read it for the enterprise; others may follow.</summary>
+/// <summary>The first confirmation marks the lesson as read for the enterprise; other readers may confirm later.</summary>
 internal static class LessonStateMachine
 {
     public static readonly StateMachine<Lesson, LessonState> Table = new StateMachine<Lesson, LessonState>("lesson", "培训", topic: "lessons")

@@ -19,7 +19,7 @@ internal static class PublishLesson
         string? Label = null
     );
 
-    /// <param name="Enterprises">How many have it to read.</param>
+    /// <param name="Enterprises">The number of enterprises that received the lesson.</param>
     internal sealed record Published(int Enterprises);
 
     public static void Map(RouteGroupBuilder lessons)
@@ -75,7 +75,7 @@ internal static class PublishLesson
         return new Published(lessons.Count);
     }
 
-    // The files lie with the bureau; whoever sees the lesson sees them through it.
+    // The files belong to the bureau; anyone who can see the lesson can read them through the lesson.
     private static async Task<Outcome<FileStreamHttpResult>> Open(
         string id,
         string fileId,

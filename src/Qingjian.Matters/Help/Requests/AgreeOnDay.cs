@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Help.Requests;
 
-/// <summary>约定日期: when somebody comes, and who. A day may be changed the same way.</summary>
+/// <summary>约定日期: sets the day of the visit and who will come. The same action changes the day.</summary>
 internal sealed class AgreeOnDay : EntityAction<HelpRequest, AgreeOnDay.Request>
 {
     internal sealed record Request(

@@ -3,10 +3,10 @@ namespace Qingjian.Matters.Help.Requests;
 /// <summary>提出咨询或者预约帮扶.</summary>
 internal static class AskForHelp
 {
-    // A promise of the platform, not of a law.
+    // The platform's own service commitment, not a legal deadline.
     private const int AnswerDays = 5;
 
-    /// <param name="EnterpriseId">Needed only from somebody who looks at several enterprises.</param>
+    /// <param name="EnterpriseId">Needed only if the caller has access to several enterprises.</param>
     internal sealed record Request(
         [FormField("主题", MaxLength = 50, Example = "例如：危废贮存间怎样整改")] string Topic,
         [FormField("咨询内容", MaxLength = 2000)] string Question,

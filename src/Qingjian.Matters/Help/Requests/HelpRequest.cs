@@ -36,7 +36,7 @@ internal sealed class HelpRequest : IStateful<HelpState>, IOfEnterprise
     public required string AskedBy { get; init; }
     public DateTimeOffset AskedAt { get; init; }
 
-    /// <summary>Last moment for an answer or a day.</summary>
+    /// <summary>The deadline for answering or for agreeing on a day.</summary>
     public DateTimeOffset DueAt { get; set; }
 
     /// <summary>The agreed day.</summary>

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Help.Requests;
 
-/// <summary>登记帮扶: what was seen and advised. It is help, not an inspection: nothing is punished by it.</summary>
+/// <summary>登记帮扶: records what was seen and advised. The visit is help, not an inspection, so it leads to no penalty.</summary>
 internal sealed class HoldHelp : EntityAction<HelpRequest, HoldHelp.Request>
 {
     internal sealed record Request(long Version, [FormField<HelpRequest>("所提建议", Hint = "看了什么、建议怎么改，企业能看到全文")] string Advice) : IRequest;

@@ -18,7 +18,7 @@ internal enum AlertElement
     Water,
 }
 
-/// <summary>平战结合: while it holds, tasks about the sources it names are urgent and have shorter limits.</summary>
+/// <summary>平战结合: while the alert is in force, tasks about the sources that it covers are urgent and have shorter time limits.</summary>
 internal sealed class AlertMode : IStateful<AlertState>
 {
     public required string Id { get; init; }
@@ -32,11 +32,11 @@ internal sealed class AlertMode : IStateful<AlertState>
     [FormField("环境要素", Optional = true)]
     public string? Element { get; init; }
 
-    /// <summary>Label of the sources it is about; null for all.</summary>
+    /// <summary>The label of the sources that the alert covers; null for all.</summary>
     [FormField("标签", MaxLength = 40, Optional = true)]
     public string? Label { get; set; }
 
-    /// <summary>The warning of heavy pollution that it came with, or null.</summary>
+    /// <summary>The heavy pollution warning that started the alert, or null.</summary>
     public string? EpisodeId { get; init; }
     public required string BegunBy { get; init; }
     public DateTimeOffset BegunAt { get; init; }
@@ -51,7 +51,7 @@ internal sealed class AlertMode : IStateful<AlertState>
             BegunBy,
             State.InChinese(),
             $"/alert-modes/{Id}",
-            // A week on, somebody looks whether it still holds.
+            // After a week, somebody is asked to check whether the alert is still needed.
             State == AlertState.On
                 ? [new InboxEntry("解除", BegunAt) { Permission = Permission.TriageClues, ShowsFrom = BegunAt.AddDays(7) }]
                 : []

@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Inquiry.Alerts;
 
-/// <summary>An alert was lifted or corrected. It names the tasks that the alert was about until then.</summary>
+/// <summary>An alert was lifted or corrected. The event describes the tasks that the alert covered until then.</summary>
 [StoredName("AlertChanged")]
 internal sealed record AlertChanged(string Title, string Division, string? Element, string? Label);
 
@@ -16,7 +16,8 @@ internal sealed class LiftAlert : EntityAction<AlertMode, ReasonRequest>
     }
 }
 
-/// <summary>Gives tasks their own priority and limits back, unless another alert is about them, and hurries those that a corrected alert now names.</summary>
+/// <summary>Restores the tasks' own priority and time limits, unless another alert covers them, and puts on alert the tasks that a corrected alert now
+/// covers.</summary>
 [StoredName("TasksFollowAlert", Title = "战时解除或者更正后调整任务")]
 internal sealed class FollowAlert(MattersDb db, AlertsInForce alerts, BeginAlert begin, AlertClock clock, Workflow<FieldTask> workflow) : IHandle<AlertChanged>
 {
@@ -35,7 +36,7 @@ internal sealed class FollowAlert(MattersDb db, AlertsInForce alerts, BeginAlert
     }
 }
 
-/// <summary>Moves the limit of the step that is running when an alert begins or ends.</summary>
+/// <summary>Moves the deadline of the running step when an alert begins or ends.</summary>
 internal sealed class AlertClock(TaskClock clock, InquiryLaw law)
 {
     public void Turn(FieldTask task, bool alert, DateTimeOffset now)
@@ -45,7 +46,7 @@ internal sealed class AlertClock(TaskClock clock, InquiryLaw law)
         clock.Start(task, task.StepSince);
         if (was is { } old && (task.UncappedDue ?? task.StepDue) is { } fresh)
         {
-            // An alert shortens the time that is left, so it makes nothing overdue that was in time. Its end shortens nothing.
+            // An alert shortens only the remaining time, so it never makes a task overdue. The end of an alert never shortens a deadline.
             var left = now + ((old - now) * (double)law.Steps(BeijingTime.DayOf(now)).Body.FactorAlert);
             task.StepDue = alert ? new[] { old, fresh > left ? fresh : left }.Min() : new[] { old, fresh }.Max();
             task.UncappedDue = null;
@@ -55,15 +56,15 @@ internal sealed class AlertClock(TaskClock clock, InquiryLaw law)
     }
 }
 
-/// <summary>The open tasks that an alert is about.</summary>
+/// <summary>The open tasks that an alert covers.</summary>
 internal static class AlertedTasks
 {
     private const int Max = 200;
 
-    /// <param name="Own">Its priority in ordinary times.</param>
+    /// <param name="Own">The task's priority without an alert.</param>
     internal sealed record Row(string Id, string Number, string Target, TaskState State, TaskPriority Own, TaskPriority Priority, DateTimeOffset? StepDue);
 
-    /// <param name="Items">Those that are due first.</param>
+    /// <param name="Items">The tasks that are due first.</param>
     internal sealed record Found(int Total, IReadOnlyList<Row> Items);
 
     public static void Map(RouteGroupBuilder alerts) => alerts.MapGet("/{id}/tasks", Read).Requires(Permission.ReadClues).WithSummary("战时涉及的在办任务");
@@ -76,7 +77,7 @@ internal static class AlertedTasks
         return label is null ? open : open.Where(task => db.Segments.Any(each => each.Name == label && each.EnterpriseId == task.EnterpriseId));
     }
 
-    /// <summary>更正 of whom an alert is about.</summary>
+    /// <summary>Rules for correcting (更正) which tasks an alert covers.</summary>
     public static void Corrections(CorrectionRules<AlertMode> it) =>
         it.Field(alert => alert.Element)
             .Among((_, _, _) => Task.FromResult<IEnumerable<CorrectionChoice>>([new("air", "大气"), new("water", "水")]))

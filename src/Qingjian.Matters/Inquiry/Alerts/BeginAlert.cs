@@ -13,7 +13,7 @@ internal static class AlertStateMachine
     );
 }
 
-/// <summary>进入战时: open tasks that it is about take the shorter limits at once, new ones when they begin.</summary>
+/// <summary>进入战时: open tasks that the alert covers get the shorter time limits at once, and new tasks get them when they begin.</summary>
 internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Workflow<AlertMode> workflow, Workflow<FieldTask> tasks)
 {
     internal sealed record Request(
@@ -22,7 +22,7 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Workflow<Al
         [FormField<AlertMode>(Optional = true, Hint = "只涉及带这个标签的企业；不填就是全部")] string? Label = null
     );
 
-    /// <param name="Tasks">Open tasks that it shortened.</param>
+    /// <param name="Tasks">The number of open tasks whose time limits were shortened.</param>
     internal sealed record Begun(string Id, int Tasks);
 
     public static void Map(RouteGroupBuilder alerts) => alerts.MapPost("/", Handle).Requires(Permission.TriageClues).WithSummary("进入战时");
@@ -45,17 +45,17 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Workflow<Al
         return new Begun(alert.Id, await begin.Enter(alert, ct));
     }
 
-    /// <returns>How many open tasks it shortened.</returns>
+    /// <returns>The number of open tasks whose time limits were shortened.</returns>
     public async Task<int> Enter(AlertMode alert, CancellationToken ct)
     {
         await workflow.Commit(alert, workflow.BeginCreate(alert, "begin", "进入战时", ct));
         return await Hurry(alert.Title, ct);
     }
 
-    /// <summary>Puts every open task on alert that one in force is about.</summary>
+    /// <summary>Puts on alert every open task that an alert in force covers.</summary>
     public async Task<int> Hurry(string title, CancellationToken ct)
     {
-        // Planned visits are shortened too, whether or not he who begins it knows of them.
+        // Planned visits are shortened too, even if the user who starts the alert cannot see them.
         var all = db.Tasks.EvenWithheld();
         var open = await all.AsNoTracking().Where(task => !task.Alert && !TaskStateMachine.Ended.Contains(task.State)).ToListAsync(ct);
         var meant = new List<string>();
@@ -66,7 +66,7 @@ internal sealed class BeginAlert(MattersDb db, AlertsInForce alerts, Workflow<Al
     }
 }
 
-/// <summary>Whether an alert is about a task.</summary>
+/// <summary>Decides whether an alert in force covers a task.</summary>
 internal sealed class AlertsInForce(MattersDb db)
 {
     private List<(AlertMode Alert, HashSet<string>? Firms)>? all;

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Alerts;
 
-/// <summary>An alert in force stays about the same sources when their label gets another name.</summary>
+/// <summary>An alert in force keeps covering the same sources when their label is renamed.</summary>
 [StoredName("AlertsFollowLabel", Title = "战时的标签随之改名")]
 internal sealed class FollowLabel(MattersDb db, Workflow<AlertMode> workflow) : IHandle<LabelRenamed>
 {

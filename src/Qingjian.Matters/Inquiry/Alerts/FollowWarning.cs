@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Alerts;
 
-/// <summary>A warning of heavy pollution puts the tasks about air of its area on alert, until it ends.</summary>
+/// <summary>A heavy pollution warning puts the air-related tasks of its area on alert until the warning ends.</summary>
 [StoredName("AlertsFollowWarning", Title = "随重污染天气预警进入、解除战时")]
 internal sealed class FollowWarning(MattersDb db, BeginAlert begin, Workflow<AlertMode> workflow) : IHandle<PollutionWarningChanged>
 {

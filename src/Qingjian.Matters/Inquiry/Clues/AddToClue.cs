@@ -1,6 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>并入举报: whoever is yet to look into the clue reads what a further complaint says. Once it was looked into, the time line alone keeps that.</summary>
+/// <summary>并入举报: adds the text of a further complaint for whoever has yet to investigate the clue. Once the clue has been investigated, the text goes only
+/// into the history.</summary>
 internal sealed class AddToClue(MattersDb db) : EntityAction<Clue, AddToClue.Further>
 {
     /// <param name="Number">Number of the complaint.</param>

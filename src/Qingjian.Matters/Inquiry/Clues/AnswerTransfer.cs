@@ -1,12 +1,12 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>What became of a clue at the agency of the house that it was handed to.</summary>
+/// <summary>What became of a clue at the agency of this installation that it was handed to.</summary>
 /// <param name="ClueId">The clue of the agency that handed it over.</param>
 /// <param name="Outcome">In words.</param>
 [StoredName("TransferAnswered")]
 internal sealed record TransferAnswered(string ClueId, string Outcome);
 
-/// <summary>Enters the result where the clue came from, unless somebody has done so by hand.</summary>
+/// <summary>Records the result on the clue of the sending agency, unless somebody has already done so by hand.</summary>
 [StoredName("AnswerTransfer", Title = "向移送单位反馈办理结果")]
 internal sealed class AnswerTransfer(Workflow<Clue> workflow) : IHandle<TransferAnswered>
 {
@@ -14,7 +14,7 @@ internal sealed class AnswerTransfer(Workflow<Clue> workflow) : IHandle<Transfer
         workflow.RunOnEach<OutcomeOfClue, OutcomeOfClue.Request>([message.ClueId], clue => new(clue.Version, message.Outcome), ct);
 }
 
-/// <summary>How an act that decides on a clue tells whoever handed it over.</summary>
+/// <summary>How an action that decides on a clue notifies whoever handed the clue over.</summary>
 internal static class TransferAnswers
 {
     public static UnitOfWork Answers(this UnitOfWork work, Clue clue, string result) =>

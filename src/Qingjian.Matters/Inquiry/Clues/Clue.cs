@@ -27,21 +27,21 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
     public required string SourceCode { get; init; }
     public string? SourceSubcode { get; init; }
 
-    /// <summary>The supervision order it came from, for clues raised by the house.</summary>
+    /// <summary>The supervision order that the clue came from, for clues raised by the program.</summary>
     public string? OrderId { get; init; }
     public string? OrderNumber { get; init; }
     public List<string> VerdictIds { get; init; } = [];
 
-    /// <summary>The one finding of a check that a person made it of.</summary>
+    /// <summary>The single finding of a check from which a person created the clue.</summary>
     public string? HitId { get; init; }
 
-    /// <summary>What electricity showed, for a clue that it raised.</summary>
+    /// <summary>The kind of breach that electricity monitoring showed, for a clue that it raised.</summary>
     public string? BreachKind { get; init; }
 
-    /// <summary>Address of the page of a tracing or an off-site finding that it came from; that hears the result.</summary>
+    /// <summary>The address of the page of the tracing or off-site finding that the clue came from. That origin is notified of the result.</summary>
     public string? Origin { get; init; }
 
-    /// <summary>The round through a grid on which it was found.</summary>
+    /// <summary>The grid patrol on which the clue was found.</summary>
     public string? PatrolId { get; init; }
     public string? GridId { get; init; }
 
@@ -72,7 +72,7 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
     [FormField("地点")]
     public required string Place { get; init; }
 
-    /// <summary>Where it was seen, degrees; null where nobody's device said so.</summary>
+    /// <summary>Where it was seen, in degrees; null if no device supplied a position.</summary>
     public double? Longitude { get; init; }
     public double? Latitude { get; init; }
 
@@ -89,15 +89,15 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
     public decimal? FactLimit { get; init; }
     public List<string> FileIds { get; init; } = [];
 
-    /// <summary>False for a row of an earlier build that has not been looked at for its informant yet.</summary>
+    /// <summary>False for a row from an earlier build that has not yet been screened for details of its informant.</summary>
     public bool Screened { get; init; } = true;
 
-    /// <summary>By the rule of the day it was registered; its task begins with it.</summary>
+    /// <summary>Set by the rule in force on the day of registration; the clue's task starts with this priority.</summary>
     public TaskPriority Priority { get; init; }
     public int Points { get; init; }
     public IReadOnlyList<Weight> Weights { get; init; } = [];
 
-    /// <summary>Two bodies each hold it to be the other's.</summary>
+    /// <summary>A jurisdiction dispute, in which two bodies each consider the clue to be the other's.</summary>
     public Dispute? Dispute { get; set; }
 
     // 处理意见, 答复
@@ -114,7 +114,8 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
     /// <summary>The authority it was handed to.</summary>
     public string? TransferredTo { get; set; }
 
-    /// <summary>When it is to say that it has the clue, and what came of it; the days on which it did.</summary>
+    /// <summary>The days by which the receiving authority must confirm receipt and report the result, followed by the actual day of receipt and the
+    /// result.</summary>
     public DateOnly? TransferReceiptBy { get; set; }
     public DateOnly? TransferOutcomeBy { get; set; }
     public DateOnly? TransferReceivedOn { get; set; }
@@ -122,17 +123,19 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
     [FormField("对方的办理结果", MaxLength = 2000)]
     public string? TransferOutcome { get; set; }
 
-    /// <summary>The department that sent it, the number of its letter, the day that came, and the days by and on which it is answered.</summary>
+    /// <summary>The department that sent the clue, the number of its letter, the day the letter arrived, the deadline for the answer and the day of the
+    /// answer.</summary>
     public string? SentBy { get; set; }
     public string? SentNumber { get; set; }
     public DateOnly? SentReceivedOn { get; set; }
     public DateOnly? AnswerBy { get; set; }
     public DateOnly? AnsweredOn { get; set; }
 
-    /// <summary>The clue that another agency of the house handed over as this one; it hears the result.</summary>
+    /// <summary>The clue of another agency in this installation from which this clue was transferred; that clue is notified of the result.</summary>
     public string? CameFrom { get; set; }
 
-    /// <summary>Of one that came in a parcel: the division code of its sender and its number there. Receipt and result go back the same way.</summary>
+    /// <summary>For a clue that came in a parcel: the sender's division code and the clue's number there. Receipt and result are also sent back by
+    /// parcel.</summary>
     public string? ParcelKey { get; set; }
 
     /// <summary>The task that looks into it.</summary>
@@ -142,7 +145,8 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
     /// <summary>The case filed on it.</summary>
     public string? CaseId { get; set; }
 
-    /// <summary>The penalty on the spot that settled it, whichever clue that began from. Older ones name their one clue themselves.</summary>
+    /// <summary>The on-the-spot penalty that settled this clue, whichever clue the penalty began from. Older penalties store their single clue
+    /// themselves.</summary>
     public string? SpotPenaltyId { get; set; }
 
     /// <summary>What the inspection said, once it is back.</summary>
@@ -152,10 +156,10 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
     /// <summary>Ids of the officers who went there.</summary>
     public IReadOnlyList<string> FoundBy { get; set; } = [];
 
-    /// <summary>Of a complaint: the last instant to send somebody (环保举报热线工作管理办法 arts 9, 10).</summary>
+    /// <summary>For a clue from a complaint: the deadline for dispatching somebody (环保举报热线工作管理办法 arts 9, 10).</summary>
     public DateTimeOffset? AssignBy { get; set; }
 
-    /// <summary>The nearest last instant of the hotline's orders that wait for it, and the Chinese word for that channel.</summary>
+    /// <summary>The nearest deadline among the hotline orders that wait for this clue, and the Chinese name of that channel.</summary>
     public DateTimeOffset? OuterDueAt { get; set; }
     public string? OuterChannel { get; set; }
 
@@ -176,36 +180,36 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
     /// <summary>The day the decision on filing (or dismissal) was taken; stops the clock.</summary>
     public DateOnly? FilingDone { get; set; }
 
-    /// <summary>The subcode of a clue that tables of other systems gave.</summary>
+    /// <summary>The subcode of a clue found by cross-checking tables from other systems.</summary>
     public const string CrossChecked = "cross_check";
 
-    /// <summary>What an informant, a grid worker, a model or a tracing says is no finding, and may name others: it stays out of the record that the party
-    /// signs.</summary>
+    /// <summary>What an informant, a grid worker, a model or a tracing says is not a finding and may name other people, so it stays out of the record that the
+    /// party signs.</summary>
     public static readonly Expression<Func<Clue, bool>> IsHearsay = clue =>
         clue.SourceCode == "public_complaint" || clue.SourceSubcode == "model" || clue.SourceSubcode == "grid" || clue.Origin != null;
 
-    /// <summary>Enters what the initial review came to.</summary>
+    /// <summary>Records the result of the initial review.</summary>
     public void Review(string opinion, UnitOfWork work) => (Opinion, ReviewedBy, ReviewedAt) = (opinion.Trim(), work.Caller.PersonId, work.Now);
 
-    /// <summary>Whether he registered it, or found the violation on site.</summary>
+    /// <summary>Whether the caller registered the clue or found the violation on site.</summary>
     public bool IsHandledBy(Caller caller) => caller.IsAmong(FoundBy.Append(RegisteredBy));
 
-    /// <summary>Enters what the giver was told, where he was told something.</summary>
+    /// <summary>Records the reply to whoever gave the clue, if there was a reply.</summary>
     public void Tell(string? reply, UnitOfWork work)
     {
         if (!string.IsNullOrWhiteSpace(reply))
             (Reply, RepliedAt) = (reply.Trim(), work.Now);
     }
 
-    /// <summary>Tells its origin, where it has one, that nobody goes.</summary>
+    /// <summary>Notifies the clue's origin, if it has one, that no inspection will take place.</summary>
     public void CallOff(UnitOfWork work)
     {
         if (Origin is not null)
             work.Publish(new ResponseCalledOff(Origin));
     }
 
-    /// <summary>Tells its origin of a decision that came before the officers' record, which then no longer reaches the clue.</summary>
-    /// <param name="found">It was filed or punished.</param>
+    /// <summary>Notifies the clue's origin of a decision made before the officers' record, because that record will no longer reach the clue.</summary>
+    /// <param name="found">Whether a case was filed or a penalty imposed.</param>
     public void Forestall(bool found, UnitOfWork work)
     {
         if (Origin is null || FindingsAt is not null)
@@ -254,7 +258,7 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
                 Due = (TransferReceivedOn is null ? TransferReceiptBy : TransferOutcomeBy) is { } day ? BeijingTime.EndOf(day) : null,
                 EscalatesWhenDue = true,
             };
-        // The inbox shows the first turn that fits, so the nearer limit leads.
+        // The inbox shows the first entry that fits, so the nearer deadline comes first.
         foreach (var entry in FilingDue < AnswerBy ? Filing().Concat(Answer()) : Answer().Concat(Filing()))
             yield return entry;
     }
@@ -286,7 +290,7 @@ internal sealed class Clue : IStateful<ClueState>, INumbered, IHoldsFiles, IWith
             yield return triage;
         if (CaseId is null && State is ClueState.Confirmed)
         {
-            // Who found it proposes the case; when time runs short, any officer.
+            // The officers who found the violation propose the case; when time runs short, any officer may.
             var propose = triage with { Permission = Permission.InvestigateCases };
             yield return propose with
             {

@@ -1,11 +1,11 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>线索台账: what each source of clues is worth. How many were found true, and how many visits that cost.</summary>
+/// <summary>线索台账: how useful each source of clues is, measured by how many clues were confirmed and how many visits they took.</summary>
 internal static class ClueLedger
 {
     /// <param name="Found">Found true, or filed.</param>
     /// <param name="None">Looked into, and nothing was found.</param>
-    /// <param name="Open">Nobody knows yet.</param>
+    /// <param name="Open">Clues whose result is not known yet.</param>
     /// <param name="Aside">Dismissed without a visit, or handed on.</param>
     /// <param name="Visits">Visits made for them.</param>
     internal sealed record Row(string Code, string? Subcode, string Name, int Clues, int Found, int None, int Open, int Aside, int Visits);

@@ -6,10 +6,10 @@ namespace Qingjian.Matters.Inquiry.Clues;
 [Issues("DOC01")]
 internal sealed class ClueRegister(MattersDb db, InquiryLaw law, FilingClock filing)
 {
-    /// <summary>Adds the paper to the pending change of the act.</summary>
+    /// <summary>Adds the paper to the pending change of the action.</summary>
     public async Task Make(Clue clue, string handling, UnitOfWork work)
     {
-        // A clue that came back to the review, from a dismissed task or a dispute, has its paper; the time line keeps the later opinion.
+        // A clue that came back to the review, from a dismissed task or a dispute, already has its paper; the history keeps the later opinion.
         if (await db.Set<Paper>().IgnoreQueryFilters().AnyAsync(paper => paper.OwnerId == clue.Id && paper.Number == clue.Number, work.Cancellation))
             return;
         var source = law.Sources(BeijingTime.DayOf(clue.RegisteredAt)).Words(clue.SourceCode, clue.SourceSubcode);

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>What a clue has to meet, whether it is typed in, found on a round or corrected; and the rule that most of its acts share.</summary>
+/// <summary>The rules that a clue must meet, whether it is typed in, found on a patrol or corrected, and the rule that most of its actions share.</summary>
 internal sealed class ClueRules(MattersDb db, InquiryLaw law, IDivisions divisions)
 {
     public const string Incomplete = "clue-incomplete";
@@ -9,7 +9,7 @@ internal sealed class ClueRules(MattersDb db, InquiryLaw law, IDivisions divisio
         it.CaseId is null ? null : "这条线索已经提请立案，请在案件中办理。"
     );
 
-    /// <summary>What a clue has to say, whether it is typed or corrected.</summary>
+    /// <summary>Builds the rules for the content of a clue, whether it is typed in or corrected.</summary>
     /// <param name="registered">When the clue is or was entered.</param>
     public Rule<NewClue>[] All(DateTimeOffset registered) =>
         [
@@ -31,7 +31,7 @@ internal sealed class ClueRules(MattersDb db, InquiryLaw law, IDivisions divisio
 
     public IEnumerable<Rule<Clue>> Stored(Clue stored) => All(stored.RegisteredAt).Select(rule => rule.For<Clue>(Entered));
 
-    // Without its subcode, which a correction of the source takes away.
+    // Leaves out the subcode, because a correction of the source removes it.
     private static NewClue Entered(Clue clue) =>
         new()
         {

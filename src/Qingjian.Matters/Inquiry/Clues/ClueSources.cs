@@ -19,7 +19,8 @@ internal sealed record ClueSources(IReadOnlyList<ClueSource> Sources, IReadOnlyL
     /// <summary>The word for an element.</summary>
     public string Element(string code) => Elements.FirstOrDefault(e => e.Code == code)?.Name ?? "其他";
 
-    /// <summary>Whoever reads only his own reports, as a grid worker does, reports what he saw on a round or what residents told him.</summary>
+    /// <summary>A caller who can read only their own reports, such as a grid worker, may report only what they saw on a patrol or what residents told
+    /// them.</summary>
     public ClueSources OpenTo(Caller caller) =>
         caller.May(Permission.ReadClues)
             ? this

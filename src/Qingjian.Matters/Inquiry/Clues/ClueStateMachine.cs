@@ -14,7 +14,7 @@ internal enum ClueState
     [Label("已核实", Tone.Accent)]
     Verified,
 
-    /// <summary>A task is out.</summary>
+    /// <summary>A task has been dispatched.</summary>
     [Label("检查中", Tone.Blue)]
     Inspecting,
 
@@ -45,7 +45,7 @@ internal enum ClueState
     Punished,
 }
 
-/// <summary>The life of a clue.</summary>
+/// <summary>The state machine of a clue.</summary>
 internal static class ClueStateMachine
 {
     /// <summary>States in which the filing clock runs and further clues on the outlet join the thread.</summary>
@@ -54,10 +54,11 @@ internal static class ClueStateMachine
     /// <summary>Whether the time limit for filing is running.</summary>
     public static bool FilingRuns(ClueState state, DateOnly? done) => done is null && Open.Contains(state);
 
-    /// <summary>States in which it can be asked whose it is.</summary>
+    /// <summary>States in which jurisdiction over the clue can be disputed.</summary>
     public static readonly ClueState[] Disputable = [Registered, Verified, Transferred];
 
-    /// <summary>Its acts. What was obtained before filing may serve as evidence (办法30 art 27), so a verified clue may be filed without a task.</summary>
+    /// <summary>The actions on a clue. What was obtained before filing may serve as evidence (办法30 art 27), so a verified clue may be filed without a
+    /// task.</summary>
     public static readonly StateMachine<Clue, ClueState> Table = new StateMachine<Clue, ClueState>("clue", "线索")
         .SystemAction<VerifyClue, VerifyClue.Request>("verify", "核实并发起任务", From(Registered, Verified).To(Inspecting), Permission.TriageClues)
         .SystemAction<OpenCase, OpenCase.Into>("open-case", "提出立案", From(Verified, Inspecting, Confirmed), Permission.InvestigateCases)

@@ -3,8 +3,8 @@ using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>The rows of a parcel for a bureau of another city: the clues that were handed to it until it has signed for them, and the receipt and result
-/// of those that it sent. An informant's name and files stay here.</summary>
+/// <summary>The rows of a parcel for a bureau of another city: the clues transferred to that bureau, until it confirms receipt, and the receipt and result of
+/// the clues that it sent. An informant's name and files are never sent.</summary>
 internal sealed class CluesForPartner(
     Partner partner,
     MattersDb db,
@@ -42,7 +42,7 @@ internal sealed class CluesForPartner(
     public IEnumerable<string> Fields =>
         [Number, Kind, Target, Letter, Code, Place, Longitude, Latitude, Element, Found, Content, Findings, Reason, Due, Attached, Theirs, Received, Outcome];
 
-    /// <summary>What <see cref="Clue.ParcelKey"/> is for a clue that the partner has under a number.</summary>
+    /// <summary>Builds the <see cref="Clue.ParcelKey"/> of the clue that has this number at the partner.</summary>
     public static string KeyOf(Partner partner, string number) => $"{partner.Area} {number}";
 
     public static bool WentTo(Partner partner, Clue clue, UnitBook book) =>

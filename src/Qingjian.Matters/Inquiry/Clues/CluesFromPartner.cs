@@ -3,8 +3,8 @@ using static Qingjian.Matters.Inquiry.Clues.CluesForPartner;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>Enters the rows of a partner's parcel: a clue goes on the register, and a receipt or result goes to the clue that was handed to that partner.
-/// A row that comes twice makes no second clue.</summary>
+/// <summary>Processes the rows of a partner's parcel: a clue is registered, and a receipt or result is recorded on the clue that was transferred to that
+/// partner. A row received twice does not create a second clue.</summary>
 [StoredName("CluesFromPartner", Title = "登记外地发来的线索和办理结果")]
 internal sealed class CluesFromPartner(
     MattersDb db,
@@ -94,10 +94,10 @@ internal sealed class CluesFromPartner(
     private static double? DegreesOf(PartnerRow row, string heading) => UserInput.Degrees(Cell(row, heading)).Try(out var degrees, out _) ? degrees : null;
 }
 
-/// <summary>The partner's parcel says that it has the clue, or what has become of it. A later result takes the place of an earlier one.</summary>
+/// <summary>Records from the partner's parcel that the partner received the clue, or what the result was. A later result replaces an earlier one.</summary>
 internal sealed class HearFromPartner : EntityAction<Clue, HearFromPartner.Told>
 {
-    /// <param name="Outcome">Empty while it has none.</param>
+    /// <param name="Outcome">Empty while there is no result.</param>
     internal sealed record Told(DateOnly ReceivedOn, string Outcome)
     {
         public bool IsNewTo(Clue clue) => clue.TransferReceivedOn is null || (Outcome.Length > 0 && Outcome != clue.TransferOutcome);

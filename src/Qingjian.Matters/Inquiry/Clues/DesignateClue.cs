@@ -9,7 +9,7 @@ internal enum Designation
     Theirs,
 }
 
-/// <summary>指定管辖: by the arbiter, or as its letter says. The clue comes back, or goes to the other body.</summary>
+/// <summary>指定管辖: recorded by the arbiter, or according to the arbiter's letter. The clue returns to this bureau or goes to the other body.</summary>
 internal sealed class DesignateClue(TransferClue transfer) : EntityAction<Clue, DesignateClue.Request>
 {
     internal sealed record Request(long Version, [FormField("管辖单位")] Designation To, [FormField("理由或者指定管辖的文号", MaxLength = 2000)] string Reason)

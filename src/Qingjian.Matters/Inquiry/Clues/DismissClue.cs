@@ -5,7 +5,7 @@ internal sealed class DismissClue(ClueRegister register) : EntityAction<Clue, Di
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Reason">Why.</param>
-    /// <param name="Reply">What the giver was told; may follow later.</param>
+    /// <param name="Reply">The reply to whoever gave the clue; it may be added later.</param>
     internal sealed record Request(
         long Version,
         [FormField<Clue>("理由", Property = nameof(Clue.Opinion))] string Reason,

@@ -1,11 +1,11 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>Two bodies each hold a clue to be the other's.</summary>
+/// <summary>A jurisdiction dispute, in which two bodies each consider a clue to be the other's.</summary>
 /// <param name="With">The other body.</param>
 /// <param name="Arbiter">Who decides.</param>
-/// <param name="ArbiterDivision">Its area, where it works in this house; null where its decision comes by letter.</param>
-/// <param name="At">When it was asked.</param>
-/// <param name="Outcome">Whom it named; null until then.</param>
+/// <param name="ArbiterDivision">The arbiter's area, if it uses this installation; null where its decision comes by letter.</param>
+/// <param name="At">When the arbiter was asked.</param>
+/// <param name="Outcome">The body that the arbiter designated; null until then.</param>
 internal sealed record Dispute(string With, string Arbiter, string? ArbiterDivision, DateTimeOffset At, string? Outcome = null);
 
 /// <summary>报请指定管辖 (办法30 arts 13 to 16): the level above decides. The time to decide on filing runs on.</summary>

@@ -3,7 +3,8 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>Which open clues may be the same matter. It is a suggestion: whoever verifies decides.</summary>
 internal static class Doubles
 {
-    /// <summary>Those at the same enterprise; without one, those of the same element, county and place or target. The oldest first, at most 20.</summary>
+    /// <summary>Finds open clues at the same enterprise or, for a clue without one, with the same element, county and place or target. The oldest first, at
+    /// most 20.</summary>
     public static Task<List<Clue>> DoublesOf(this MattersDb db, Clue clue, CancellationToken ct)
     {
         var open = db.Clues.Where(c =>
@@ -17,10 +18,10 @@ internal static class Doubles
         return same.OrderBy(c => c.RegisteredAt).Take(20).ToListAsync(ct);
     }
 
-    /// <summary>Those that were verified as the same matter and borne out by the same visit, and that no case has taken. The oldest first.</summary>
+    /// <summary>Lists the clues that were verified as the same matter, were confirmed by the same visit and belong to no case. The oldest first.</summary>
     public static Task<List<Clue>> ConfirmedWith(this MattersDb db, Clue clue, CancellationToken ct) => db.SameMatter(clue, [ClueState.Confirmed], ct);
 
-    /// <summary>The same while the visit may still be under way.</summary>
+    /// <summary>Lists the clues of the same matter and visit that belong to no case, including those whose visit is still under way.</summary>
     public static Task<List<Clue>> VisitedWith(this MattersDb db, Clue clue, CancellationToken ct) =>
         db.SameMatter(clue, [ClueState.Inspecting, ClueState.Confirmed], ct);
 

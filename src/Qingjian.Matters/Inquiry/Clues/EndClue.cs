@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>结束: the visit found no violation, and the task that looked is closed.</summary>
+/// <summary>结束: the visit found no violation, and its task is closed.</summary>
 internal sealed class EndClue : EntityAction<Clue, EndClue.Unfounded>
 {
     /// <param name="Task">Number of the task.</param>

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>Puts a clue on the register: number, thread, filing clock, time line; one transaction.</summary>
+/// <summary>Registers a clue: number, thread, filing deadline, history; one transaction.</summary>
 internal sealed class EnterClue(
     MattersDb db,
     IOfficers officers,
@@ -14,7 +14,7 @@ internal sealed class EnterClue(
 {
     public async Task<Clue> Enter(NewClue what, CancellationToken ct) => await Keep(await Make(what, ct), ct);
 
-    /// <summary>Commits a clue that <see cref="Make"/> gave.</summary>
+    /// <summary>Commits a clue that <see cref="Make"/> built.</summary>
     public async Task<Clue> Keep(Clue clue, CancellationToken ct)
     {
         db.Clues.Add(clue);
@@ -27,7 +27,7 @@ internal sealed class EnterClue(
         return clue;
     }
 
-    /// <summary>The clue with number, thread and filing clock, for an act in which it begins.</summary>
+    /// <summary>Builds the clue with its number, thread and filing deadline, for an action that creates it.</summary>
     public async Task<Clue> Make(NewClue what, CancellationToken ct)
     {
         var now = db.Now;

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>The head's decision on filing, which ends the clue and stops its clock.</summary>
-/// <param name="Reason">His opinion.</param>
+/// <param name="Reason">The head's opinion.</param>
 internal sealed record FilingDecision(string Reason) : IHasReason;
 
 /// <summary>立案: the clue is a case from now on.</summary>

@@ -10,14 +10,14 @@ internal sealed class FilingClock(Rulebook book)
     /// <summary>Day to warn on and last day. Both null while the calendar is not loaded that far.</summary>
     public (DateOnly? Warn, DateOnly? Due) Start(DateOnly foundOn) => Days(Answer(foundOn, null));
 
-    /// <summary>The same with the one extension, asked on a day.</summary>
+    /// <summary>The day to warn on and the last day after the single extension, requested on the given day.</summary>
     public (DateOnly? Warn, DateOnly? Due) Extended(DateOnly foundOn, DateOnly askedOn) => Days(Answer(foundOn, askedOn));
 
-    /// <summary>The engine's full answer, for the page that opens its working.</summary>
+    /// <summary>The deadline engine's full answer, for the page that shows the calculation.</summary>
     public DeadlineAnswer Answer(DateOnly foundOn, DateOnly? extensionAskedOn) =>
         book.Deadlines.Compute(Question(foundOn, extensionAskedOn) with { LateExtensionsLapse = true });
 
-    /// <summary>Why it cannot be extended on a day; null when it can.</summary>
+    /// <summary>Returns why the deadline cannot be extended on a day; null if it can.</summary>
     public Refusal? NoExtension(DateOnly foundOn, DateOnly askedOn) =>
         book.Deadlines.Compute(Question(foundOn, askedOn)) is DeadlineAnswer.Refused(var why) ? why : null;
 

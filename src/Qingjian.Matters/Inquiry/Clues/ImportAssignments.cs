@@ -3,7 +3,8 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>The clues, 督办单 and tasks that a system from above pushes as a table. Each becomes a clue that bears its number and its day to answer.</summary>
+/// <summary>Imports the clues, 督办单 and tasks that a superior's system pushes as a table. Each becomes a clue that stores the original number and the deadline
+/// for the answer.</summary>
 internal sealed partial class ImportAssignments(
     MattersDb db,
     ISources sources,
@@ -168,7 +169,7 @@ internal sealed partial class ImportAssignments(
         return Task.CompletedTask;
     }
 
-    // What is pushed is often about a firm that is not in the register, or about no firm at all.
+    // A pushed row is often about a firm that is not in the register, or about no firm at all.
     private static SourceEnterprise? FirmOf(Cells cells, Owners owners)
     {
         if (new[] { Code, Target }.Any(title => cells.Optional(title) is { } text && owners.Named(text).Count > 0))

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>A clue from imported measurements names their files and takes them along as evidence.</summary>
+/// <summary>A clue based on imported measurements names their files and attaches them as evidence.</summary>
 internal sealed class ImportedEvidence(IExceedances exceedances, IImportedReadings imported, FileStore files)
 {
     /// <summary>Begins the sentence that names the files.</summary>
@@ -22,8 +22,8 @@ internal sealed class ImportedEvidence(IExceedances exceedances, IImportedReadin
     }
 }
 
-/// <summary>When imported values no longer show an exceedance, a clue that rests on them alone and that nobody has acted on is dismissed. Any other says so
-/// in its history.</summary>
+/// <summary>When imported values no longer show an exceedance, a clue that rests on them alone and that nobody has acted on is dismissed. Any other affected
+/// clue gets a note in its history.</summary>
 [StoredName("Qingjian.Matters.Clues.FollowWithdrawnVerdict", Title = "导入的数据变更后处理线索")]
 internal sealed class FollowWithdrawnVerdict(MattersDb db, IExceedances exceedances, Workflow<Clue> workflow) : IHandle<ExceedanceEnded>
 {

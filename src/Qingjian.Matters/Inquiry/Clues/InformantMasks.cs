@@ -2,16 +2,16 @@ using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>Makes the mask for the informant of a complaint or clue, and seals the files that he sent.</summary>
+/// <summary>Builds the mask for the informant of a complaint or clue, and seals the files that the informant sent.</summary>
 internal sealed class InformantMasks(MattersDb db, ISources sources, InformantFiles files)
 {
     public const string FromPublic = "public_complaint";
 
-    /// <summary>Learns of him from his texts and the names of his files. The registered telephone of the firm that is complained of stays.</summary>
-    /// <param name="informant">As he gave them; either may be empty.</param>
-    /// <param name="enterpriseId">The firm, where somebody has said which it is. One that the texts name counts too.</param>
-    /// <param name="fileIds">His files.</param>
-    /// <param name="texts">What he wrote or said.</param>
+    /// <summary>Builds the mask from the informant's texts and file names. The registered telephone number of the firm complained of is not masked.</summary>
+    /// <param name="informant">The name and phone number as the informant gave them; either may be empty.</param>
+    /// <param name="enterpriseId">The firm, if it has been identified. A firm that the texts name counts too.</param>
+    /// <param name="fileIds">The informant's files.</param>
+    /// <param name="texts">What the informant wrote or said.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<InformantMask> Of(
         (string Name, string Phone) informant,
@@ -26,8 +26,8 @@ internal sealed class InformantMasks(MattersDb db, ISources sources, InformantFi
         return InformantMask.Sparing(firmPhones, informant.Name, informant.Phone, [.. texts, .. await Names(fileIds, ct)]);
     }
 
-    /// <summary>The mask for a clue that somebody reported; null where it tells of no informant, and its numbers are those of a firm. A grid worker
-    /// passes on what his neighbours tell him.</summary>
+    /// <summary>Builds the mask for a clue that somebody reported; null if the clue mentions no informant, so that its numbers are a firm's. A grid worker's
+    /// clue is masked because it passes on what neighbours said.</summary>
     public async Task<InformantMask?> OfClue(NewClue what, bool byGridWorker, CancellationToken ct)
     {
         string[] texts = [what.Content, what.Place, what.Target];
@@ -36,7 +36,7 @@ internal sealed class InformantMasks(MattersDb db, ISources sources, InformantFi
             : null;
     }
 
-    /// <summary>The same for one that is stored.</summary>
+    /// <summary>Builds the mask for a stored clue.</summary>
     public Task<InformantMask?> OfClue(Clue clue, CancellationToken ct) =>
         OfClue(
             new NewClue
@@ -55,8 +55,8 @@ internal sealed class InformantMasks(MattersDb db, ISources sources, InformantFi
             ct
         );
 
-    /// <summary>Seals the files of a clue that came from the public, or that names an informant in its text or in the name of a file. What an officer or
-    /// a grid worker has seen himself keeps its name and position.</summary>
+    /// <summary>Seals the files of a clue that came from the public, or that names an informant in its text or in a file name. Files of an officer's or a grid
+    /// worker's own observations keep their name and position.</summary>
     public async Task SealFiles(Clue clue, CancellationToken ct)
     {
         if (clue.FileIds.Count == 0)
@@ -69,7 +69,7 @@ internal sealed class InformantMasks(MattersDb db, ISources sources, InformantFi
             await SealFiles("clue", clue.Id, clue.Number, clue.FileIds, ct);
     }
 
-    /// <summary>Seals the names of files that were stored under their own, and has them shown without their position.</summary>
+    /// <summary>Seals the names of files that were stored under their original names, and has the files shown without their position.</summary>
     public async Task SealFiles(string type, string id, string number, IReadOnlyList<string> fileIds, CancellationToken ct)
     {
         var open = await files.Unsealed(fileIds, ct);

@@ -3,8 +3,8 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>A text of a complaint or clue as it came, where it leads to the informant. The thing itself is read with the masked text, so lists, search,
-/// tasks and papers never meet this one.</summary>
+/// <summary>The original text of a complaint or clue, where it could identify the informant. The complaint or clue itself is read with the masked text, so
+/// lists, search, tasks and papers never see the original.</summary>
 internal sealed class InformantWords
 {
     public required string Id { get; init; }
@@ -26,10 +26,10 @@ internal sealed record OriginalWords(string Label, string Text);
 /// <summary>Seals and opens the words of informants.</summary>
 internal static class InformantSeal
 {
-    /// <summary>How the label of a file's name ends.</summary>
+    /// <summary>The suffix of the label under which a file's original name is sealed.</summary>
     public const string FileName = "的原名";
 
-    /// <summary>The masked text. Where it differs, the next commit keeps the original.</summary>
+    /// <summary>Returns the masked text. If it differs from the original, the next commit stores the original.</summary>
     public static string Seal(this MattersDb db, string objectId, string label, string text, InformantMask mask, bool officePhones = false)
     {
         var shown = mask.Hide(text, officePhones);
@@ -66,8 +66,8 @@ internal static class InformantSeal
                 .Distinct(),
         ];
 
-    /// <summary>Whether the caller is or was sent to look into a clue. He does not learn who reported it (法典 art 146), also where a seal hides the visit from
-    /// him now.</summary>
+    /// <summary>Whether the caller is or was sent to investigate a clue. Such a caller must not learn who reported it (法典 art 146), even if a seal now hides
+    /// the visit from them.</summary>
     public static Task<bool> Investigates(this MattersDb db, string? clueId, CancellationToken ct)
     {
         var me = db.Caller.PersonId;

@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>Those who found it have looked into it already. The approval of their visit is its initial review.</summary>
+/// <summary>The officers who found the clue have already inspected it. The approval of their visit serves as its initial review.</summary>
 internal sealed class InspectedAtOnce(ClueRegister register) : EntityAction<Clue, InspectedAtOnce.By>
 {
     internal sealed record By(FieldTask Task);

@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>一并核实: a double goes into the task of the clue that is being verified, and hears what the one visit finds.</summary>
+/// <summary>一并核实: a duplicate clue joins the task of the clue being verified, and receives the findings of the shared visit.</summary>
 internal sealed class JoinClue(ClueRegister register) : EntityAction<Clue, JoinClue.Into>
 {
     /// <param name="Task">The task.</param>

@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>The register of clues.</summary>
+/// <summary>The list of clues.</summary>
 internal static class ListClues
 {
     /// <param name="Element">water, air …</param>
@@ -52,7 +52,7 @@ internal static class ListClues
         TaskPriority Priority
     )
     {
-        /// <summary>Channel and last day of the hotline's order that waits for it, in words.</summary>
+        /// <summary>The channel and last day of the hotline order that waits for the clue, in words.</summary>
         public string? Outer { get; init; }
         public string? County { get; init; }
     }

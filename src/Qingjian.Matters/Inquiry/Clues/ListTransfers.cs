@@ -1,8 +1,8 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
 /// <summary>How a clue went to, or came from, another unit.</summary>
-/// <param name="Out">This bureau sent it.</param>
-/// <param name="Unit">The other one; null while the letter of an incoming clue is not entered.</param>
+/// <param name="Out">Whether this bureau sent the clue.</param>
+/// <param name="Unit">The other unit; null until the letter of an incoming clue is entered.</param>
 /// <param name="DueOn">Last day for what is awaited; null when nothing is.</param>
 internal sealed record ClueTransfer(bool Out, string? Unit, string? Letter, DateOnly? ReceivedOn, DateOnly? DueOn, string? Outcome, string Awaits)
 {

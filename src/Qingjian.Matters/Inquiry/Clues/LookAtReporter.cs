@@ -2,7 +2,7 @@ using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>查看举报人 of a clue that was entered with him in its text: for a stated purpose, on the time line for good.</summary>
+/// <summary>查看举报人 of a clue that was entered with the informant in its text: for a stated purpose, and recorded permanently in the history.</summary>
 internal sealed class LookAtReporter(MattersDb db) : EntityAction<Clue, ReasonRequest>
 {
     public static Rule<(string? ClueId, CancellationToken Stop)> NotInvestigator(MattersDb db) =>

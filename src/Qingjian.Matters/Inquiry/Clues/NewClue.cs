@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>What is known of a clue when it is entered, by hand or from a fact.</summary>
+/// <summary>What is known of a clue when it is entered, by hand or from an event.</summary>
 internal sealed record NewClue
 {
     public required string SourceCode { get; init; }
@@ -14,7 +14,7 @@ internal sealed record NewClue
     public string? PatrolId { get; init; }
     public string? GridId { get; init; }
 
-    /// <summary>Who noted it on his phone; null where the caller enters it.</summary>
+    /// <summary>The person who noted the clue on a phone; null if the caller enters it.</summary>
     public (string Id, string Name)? By { get; init; }
     public required DateTimeOffset FoundAt { get; init; }
     public string? EnterpriseId { get; init; }

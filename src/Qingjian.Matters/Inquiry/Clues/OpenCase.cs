@@ -1,9 +1,9 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>提出立案: a case takes the clue over, and from now on its life decides.</summary>
+/// <summary>提出立案: a case takes the clue over, and from now on the case's state machine decides.</summary>
 internal sealed class OpenCase : EntityAction<Clue, OpenCase.Into>
 {
-    /// <param name="Begin">Lets the case begin with this act and says its id, or why there is none.</param>
+    /// <param name="Begin">Creates the case within this action and returns its id, or why there is none.</param>
     internal sealed record Into(Func<Clue, UnitOfWork, Task<Outcome<string>>> Begin);
 
     public override Refusal? StateRefusal(Clue entity) =>

@@ -2,12 +2,13 @@ using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>An informant's file as it came, with its position: for a while after the caller has looked at the informant, and on the record too.</summary>
+/// <summary>Serves an informant's original file, including its position. The download is allowed for a while after the caller has looked at the informant, and
+/// is recorded in the audit trail.</summary>
 internal sealed class OriginalFiles(MattersDb db, FileStore files, AuditTrail auditTrail)
 {
     private static readonly TimeSpan Open = TimeSpan.FromHours(1);
 
-    /// <summary>The caller has found the complaint or clue, and that it holds the file.</summary>
+    /// <summary>The calling code has already found the complaint or clue and checked that it contains the file.</summary>
     public async Task<Outcome<FileStreamHttpResult>> Answer(string type, string id, string number, string fileId, CancellationToken ct)
     {
         var (me, since, look) = (db.Caller.PersonId, db.Now - Open, $"{type}.reveal");

@@ -18,7 +18,7 @@ internal sealed record PriorityRule(
     /// <param name="Code">A source, a sub-source or an element.</param>
     internal sealed record Worth(string Code, int Points);
 
-    /// <param name="TimesOver">From this excess on: 1 is twice the limit.</param>
+    /// <param name="TimesOver">The points apply from this excess upwards; 1 means twice the limit.</param>
     internal sealed record Over(decimal TimesOver, int Points);
 
     /// <summary>Pure: the points of a clue, each with its reason.</summary>
@@ -43,7 +43,7 @@ internal sealed record PriorityRule(
         return [.. all.Where(each => each.Points > 0)];
     }
 
-    /// <summary>The priority of so many points.</summary>
+    /// <summary>The priority that a number of points gives.</summary>
     public TaskPriority Of(int points) =>
         points >= CriticalFrom ? TaskPriority.Critical
         : points >= UrgentFrom ? TaskPriority.Urgent

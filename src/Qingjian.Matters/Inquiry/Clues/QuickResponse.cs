@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>Takes the steps from a suspicion to a task that waits for its officers, each as the act that a person would take.</summary>
+/// <summary>Takes the steps from a suspicion to a task that waits for its officers, each as the action that a user would take.</summary>
 internal sealed class QuickResponse(MattersDb db, ISources sources, EnterClue entry, Workflow<Clue> clues, Workflow<FieldTask> tasks) : IQuickResponse
 {
     public async Task<Refusal?> Start(ResponseCall wanted, CancellationToken ct)
@@ -35,7 +35,7 @@ internal sealed class QuickResponse(MattersDb db, ISources sources, EnterClue en
             return why;
         var task = await db.Tasks.SingleAsync(each => each.Id == clue.TaskId, ct);
         var priority = wanted.Urgent && task.Priority is TaskPriority.Normal ? TaskPriority.Urgent : task.Priority;
-        // Where the bureau asks for a form or another role at this step, the task waits there.
+        // If the bureau requires a form or another role at this step, the task waits at this step.
         await tasks.Run<TriageTask, TriageTask.Request>(task, new(task.Version, priority, task.Alert, null, null), ct);
         return null;
     }

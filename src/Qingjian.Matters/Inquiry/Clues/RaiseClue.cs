@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>Raises a clue when an exceedance was upheld. One order raises one clue of a kind, however often the fact is told.</summary>
+/// <summary>Raises a clue when an exceedance was upheld. One order raises one clue of a kind, however often the event is delivered.</summary>
 [StoredName("Qingjian.Matters.Clues.RaiseClueFromExceedance", Title = "由超标督办生成线索")]
 internal sealed class RaiseClueFromExceedance(MattersDb db, ISources sources, ImportedEvidence imported, EnterClue entry) : IHandle<ExceedanceUpheld>
 {
@@ -61,7 +61,7 @@ internal sealed class RaiseClueFromUnanswered(MattersDb db, ISources sources, Im
     }
 }
 
-/// <summary>Raises a clue when the checks of data found enough at an outlet; the table of evidence goes with it.</summary>
+/// <summary>Raises a clue when the data checks found enough anomalies at an outlet, and attaches the table of evidence.</summary>
 [StoredName("Qingjian.Matters.Clues.RaiseClueFromAnomaly", Title = "由数据异常生成线索")]
 internal sealed class RaiseClueFromAnomaly(MattersDb db, ISources sources, ImportedEvidence imported, EnterClue entry) : IHandle<AnomalySuspected>
 {
@@ -114,7 +114,7 @@ internal sealed class RaiseClueFromElectricity(MattersDb db, ISources sources, E
 
 internal static class Raised
 {
-    /// <summary>The target of a clue that a supervision order gave, as the registry knows it.</summary>
+    /// <summary>Builds a clue raised by monitoring, with its target filled in from the registry.</summary>
     public static async Task<NewClue> From(ISources sources, string enterpriseId, string outletId, string division, CancellationToken ct)
     {
         var enterprise = await sources.Enterprise(enterpriseId, ct);

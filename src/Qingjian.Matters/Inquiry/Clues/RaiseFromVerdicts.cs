@@ -2,14 +2,14 @@ using Qingjian.Judgement.Exceedance;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>转为线索: exceedances that were judged too late for an order, as those of an imported month are, become one clue for each outlet and factor.</summary>
+/// <summary>转为线索: exceedances that were judged too late for an order, such as those of an imported month, become one clue for each outlet and factor.</summary>
 internal static class RaiseFromVerdicts
 {
     private const int Max = 1_000;
 
     internal sealed record Request(IReadOnlyList<string> VerdictIds);
 
-    /// <param name="Skipped">Verdicts that are no standing exceedance, or that an order or a clue already has.</param>
+    /// <param name="Skipped">The number of verdicts that are not a standing exceedance, or that already belong to an order or a clue.</param>
     internal sealed record Answer(IReadOnlyList<RaisedClue> Clues, int Skipped);
 
     internal sealed record RaisedClue(string Id, string Number, string Target);

@@ -86,14 +86,14 @@ internal static class ReadClue
         /// <summary>The time limit for filing is running.</summary>
         public bool Running => ClueStateMachine.FilingRuns(State, FilingDone);
 
-        /// <summary>The last instant of the hotline's order that waits for it, and the word for that channel.</summary>
+        /// <summary>The deadline of the hotline order that waits for the clue, and the name of that channel.</summary>
         public DateTimeOffset? OuterDueAt { get; init; }
         public string? OuterChannel { get; init; }
 
         /// <summary>Something in its texts or in the names of its files is hidden.</summary>
         public bool Sealed { get; init; }
 
-        /// <summary>Of a clue that went to another unit, or came from one.</summary>
+        /// <summary>Set for a clue that went to another unit or came from one.</summary>
         public ClueTransfer? Transfer { get; init; }
     }
 
@@ -212,7 +212,7 @@ internal static class ReadClue
         return WithoutPlans(file, await db.WithheldVisits().Select(visit => visit.ObjectId).ToHashSetAsync(ct));
     }
 
-    // He learns how it stands and what came of it, not how the bureau goes about it.
+    // The reporter sees the clue's state and result, but not how the bureau handles it.
     private static ClueFile ForReporter(ClueFile file) =>
         file with
         {
@@ -245,7 +245,7 @@ internal static class ReadClue
             ],
         };
 
-    // The opinion with which it was verified, and the form that prints it, say how the visit is to be made.
+    // Hides a withheld task together with the verification opinion and the form that prints it, because they say how the visit is to be made.
     private static ClueFile WithoutPlans(ClueFile file, HashSet<string> withheld)
     {
         file = file with { Thread = [.. file.Thread.Select(Known)], Doubles = [.. file.Doubles.Select(Known)] };

@@ -2,7 +2,7 @@ using Qingjian.Matters.Deadlines;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>Works the time to decide on filing out again for every clue that no case has taken over.</summary>
+/// <summary>Recalculates the filing deadline of every clue that no case has taken over.</summary>
 internal sealed class RecountFiling(MattersDb db) : IRunningDeadlines
 {
     public async Task<IReadOnlyList<MovedDeadline>> Recount(Rulebook book, string because, CancellationToken ct)

@@ -3,7 +3,8 @@ namespace Qingjian.Matters.Inquiry.Clues;
 /// <summary>登记线索 by hand. What the registry knows of the target is taken from it, not typed.</summary>
 internal static class RegisterClue
 {
-    /// <param name="PatrolId">The round on which it was found: the area is then that of its grid, and whoever is unknown is named by the place.</param>
+    /// <param name="PatrolId">The patrol on which the clue was found. The area then defaults to that of the patrol's grid, and an unknown target is named by
+    /// the place.</param>
     [StableSchema("ClueRequest")]
     internal sealed record Request(
         string SourceCode,
@@ -54,7 +55,7 @@ internal static class RegisterClue
         return TypedResults.Created($"/api/clues/{clue.Id}", new Answer(clue.Id, clue.Number));
     }
 
-    // What a round says by itself is not typed on it.
+    // Fills in the values that follow from the patrol, so that they need not be typed.
     private static Request At(Request request, PatrolRound? round) =>
         round is null
             ? request
@@ -64,7 +65,7 @@ internal static class RegisterClue
                 Target = string.IsNullOrWhiteSpace(request.Target) ? request.Place : request.Target,
             };
 
-    // The request and what the registry says in, a clue to enter or the faults by field out.
+    // Builds the clue to enter from the request and the registry's data, or returns the faults by field.
     internal static Outcome<NewClue> Decide(Request request, SourceEnterprise? enterprise, SourceOutlet? outlet, ClueRules rules, MattersDb db)
     {
         var clue = new NewClue

@@ -1,14 +1,14 @@
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>按标签登记线索: one clue for each source that bears a label, as a campaign needs them. Each is verified and dispatched like any other.</summary>
+/// <summary>按标签登记线索: registers one clue for each source that has a label, as a campaign needs. Each is verified and dispatched like any other.</summary>
 internal static class RegisterForLabel
 {
-    /// <summary>More at once nobody verifies.</summary>
+    /// <summary>Nobody could verify more clues than this at once.</summary>
     private const int Max = 200;
 
     /// <param name="Label">Label of sources.</param>
     /// <param name="SourceCode">Where the clues come from.</param>
-    /// <param name="SourceSubcode">The same more exactly.</param>
+    /// <param name="SourceSubcode">The sub-source of the clues.</param>
     /// <param name="FoundAt">When.</param>
     /// <param name="Element">Element of the environment.</param>
     /// <param name="Content">What is to be looked at, the same for all.</param>

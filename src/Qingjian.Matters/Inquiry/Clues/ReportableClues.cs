@@ -3,7 +3,7 @@ using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Matters.Inquiry.Clues;
 
-/// <summary>The clues that came from above under a number and have been answered: the table that goes back.</summary>
+/// <summary>The clues that a superior assigned under a number and that have been answered, for the table that is sent back.</summary>
 internal sealed class ReportableClues(MattersDb db, ISources sources) : IReportable
 {
     private static readonly Dictionary<string, Func<Clue, SourceEnterprise?, object?>> Table = new()

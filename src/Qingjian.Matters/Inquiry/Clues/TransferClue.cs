@@ -7,7 +7,7 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="To">The authority that receives it.</param>
     /// <param name="Reason">Why.</param>
-    /// <param name="Reply">What the giver was told; may follow later.</param>
+    /// <param name="Reply">The reply to whoever gave the clue; it may be added later.</param>
     internal sealed record Request(
         long Version,
         [FormField("接收单位", Code = "receiver-missing", Picker = Picker.Unit, Hint = "本局的分局直接收到线索，结果自动反馈")] string To,
@@ -36,7 +36,7 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
         return null;
     }
 
-    /// <summary>Ends the clue here and starts the clocks of whoever gets it.</summary>
+    /// <summary>Ends the clue in this bureau and starts the receiving unit's deadlines.</summary>
     internal async Task HandOver(Clue entity, string to, string reason, UnitOfWork work)
     {
         entity.Review(reason, work);
@@ -61,7 +61,7 @@ internal sealed class TransferClue(ClueRegister register, InquiryLaw law, IOffic
             await Deliver(entity, agency, letter.Number, work);
     }
 
-    // An agency of the house has it at once, and the filing clock runs on from the finding.
+    // An agency of this installation gets the clue at once, and the filing deadline still counts from the finding.
     private async Task Deliver(Clue entity, OrganisationCard agency, string? letter, UnitOfWork work)
     {
         var sees = entity.Division.StartsWith(DivisionScope.Prefix(agency.Division), StringComparison.Ordinal);

@@ -38,11 +38,11 @@ internal sealed class RedirectClue(MattersDb db, IUnits units, TransferClue tran
         return null;
     }
 
-    // The copy lies in the area of the agency that got it.
+    // The copy of the clue is stored in the area of the receiving agency.
     private IQueryable<Clue> Theirs(Clue entity) => db.Clues.IgnoreQueryFilters().Where(each => each.CameFrom == entity.Id);
 }
 
-/// <summary>The agency that handed it over has sent it elsewhere, before anybody here looked at it.</summary>
+/// <summary>The agency that transferred the clue has redirected it before anybody in the receiving agency reviewed it.</summary>
 internal sealed class RecallClue : EntityAction<Clue, RecallClue.For>
 {
     internal sealed record For(string Reason) : IHasReason;
@@ -55,7 +55,7 @@ internal sealed class RecallClue : EntityAction<Clue, RecallClue.For>
     }
 }
 
-/// <summary>更正签收和结果: what was entered of the other department's receipt and reply.</summary>
+/// <summary>更正签收和结果: corrects the recorded receipt and reply of the other department.</summary>
 internal sealed class AmendTransfer : EntityAction<Clue, AmendTransfer.Request>
 {
     internal sealed record Request(
@@ -88,7 +88,7 @@ internal sealed class AmendTransfer : EntityAction<Clue, AmendTransfer.Request>
     }
 }
 
-/// <summary>登记来函 of the department that sent the clue; entered once more, it corrects what stood there.</summary>
+/// <summary>登记来函: records the letter of the department that sent the clue. Entering it again corrects the earlier entry.</summary>
 internal sealed class LogLetter(InquiryLaw law, IUnits units) : EntityAction<Clue, LogLetter.Request>
 {
     internal sealed record Request(
@@ -167,7 +167,7 @@ internal sealed class AnswerLetter : EntityAction<Clue, AnswerLetter.Request>
     }
 }
 
-/// <summary>Old beside new, for the time line.</summary>
+/// <summary>Old and new values side by side, for the history.</summary>
 internal static class LetterChanges
 {
     public static readonly Refusal None = Refusal.Of("transfer-same", "没有改动任何一项。");

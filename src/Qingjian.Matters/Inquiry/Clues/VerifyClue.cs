@@ -7,8 +7,8 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
 {
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Opinion">处理意见.</param>
-    /// <param name="JoinTaskId">Open task of the same thread, or of a double, to join; null makes a new one.</param>
-    /// <param name="Along">Ids of doubles that nobody has verified yet; they go into the same task.</param>
+    /// <param name="JoinTaskId">An open task of the same thread, or of a duplicate clue, to join; null creates a new task.</param>
+    /// <param name="Along">Ids of duplicate clues that nobody has verified yet; they go into the same task.</param>
     internal sealed record Request(long Version, string Opinion, string? JoinTaskId, IReadOnlyList<string>? Along = null) : IRequest;
 
     internal sealed record Answer(string TaskId, string TaskNumber);
@@ -30,7 +30,7 @@ internal sealed class VerifyClue(MattersDb db, MakeTask maker, ClueRegister regi
         if (string.IsNullOrWhiteSpace(request.Opinion))
             return Refusal.OfField("opinion-missing", "opinion", "请写明处理意见，例如：情况具体，建议现场核查。");
         var joins = !string.IsNullOrEmpty(request.JoinTaskId);
-        // Whoever verifies need not be a head of the planned visit that he joins the clue to.
+        // The person who verifies need not be a head of the planned visit that the clue joins.
         var task = joins ? await db.Tasks.EvenWithheld().FirstOrDefaultAsync(each => each.Id == request.JoinTaskId, work.Cancellation) : await maker.From(entity, work.Cancellation);
         var doubles = await db.DoublesOf(entity, work.Cancellation);
         if (task is null || (task.ThreadId != entity.ThreadId && !doubles.Exists(other => other.TaskId == task.Id)))

@@ -12,7 +12,7 @@ internal static class AddPhoto
     /// <param name="Latitude">Degrees.</param>
     /// <param name="Accuracy">Metres.</param>
     /// <param name="ItemId">Checklist item it belongs to.</param>
-    /// <param name="ShownFileId">A still of a film, for its photo sheet. Of a photo the server makes the copy that is shown itself.</param>
+    /// <param name="ShownFileId">A still of a film, for its photo sheet. For a photo, the server makes the display copy itself.</param>
     internal sealed record Request(
         string FileId,
         string Subject,
@@ -45,7 +45,7 @@ internal static class AddPhoto
         var photos = await db.Photos(record.Id, ct);
         if (photos.FirstOrDefault(p => p.Sha256 == file!.Sha256) is { } same)
             return Refusal.Of("photo-twice", $"同一张照片已在笔录里（{same.Subject}），不用再加。");
-        // What does not open proves nothing, and nobody would see that before the hearing.
+        // A file that cannot be opened proves nothing, and nobody would notice that before the hearing.
         if (!files.Examine(file!).Try(out var facts, out var broken))
             return Unreadable(broken);
         var place = string.IsNullOrWhiteSpace(request.Place) ? record.Content.Place : request.Place.Trim();
@@ -109,7 +109,7 @@ internal static class AddPhoto
 
     private static Refusal Unreadable(Refusal why) => Refusal.OfField("photo-unreadable", "fileId", why.Message);
 
-    // Where the file tells another time than the officer, the copy bears both.
+    // If the file's own time differs from the officer's, the copy shows both.
     private static List<string> Marks(Request request, string place, string person, MediaFacts facts)
     {
         static string Clock(DateTimeOffset at) => BeijingTime.ClockOf(at).ToString("yyyy-MM-dd HH:mm:ss", CultureInfo.InvariantCulture);

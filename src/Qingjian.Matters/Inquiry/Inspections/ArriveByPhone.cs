@@ -3,16 +3,16 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>到达现场 as a phone tells it, perhaps days later: the record gets its number now, and the phone goes on writing it.</summary>
+/// <summary>到达现场 as reported by a phone, perhaps days later: the record gets its number now, and the phone continues writing it.</summary>
 internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecord blank, VisitApproval approval) : EntityAction<FieldTask, ArriveByPhone.Arrival>
 {
     /// <summary>States in which the two officers are expected on site.</summary>
     public static readonly TaskState[] Expected = [TaskState.Dispatched, TaskState.Accepted, TaskState.Rework];
 
-    /// <summary>With them those in which whoever dispatches may still take a visit that was made.</summary>
+    /// <summary>The expected states, plus those in which the dispatcher may still accept a visit that was made.</summary>
     public static readonly TaskState[] Possible = [.. Expected, TaskState.Triaged, TaskState.Returned];
 
-    /// <param name="Crew">Who was sent when the phone took the task along.</param>
+    /// <param name="Crew">The officers who were assigned when the phone downloaded the task.</param>
     /// <param name="VisitOn">Beijing day for which they were sent.</param>
     internal sealed record Arrival(
         string NotebookId,
@@ -50,7 +50,7 @@ internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecor
         return null;
     }
 
-    /// <summary>The record of the visit; alone it stands beside the task and does not move it.</summary>
+    /// <summary>Creates the record of the visit. Called on its own, it adds the record without changing the task.</summary>
     public async Task<Inspection> Begin(FieldTask task, Arrival arrival, UnitOfWork work)
     {
         var record = await blank.For(task, arrival.Crew, arrival.Checklist, new() { Place = task.Place, PartyName = task.Target }, work);
@@ -59,7 +59,7 @@ internal sealed class ArriveByPhone(MattersDb db, IOfficers officers, BlankRecor
         return record;
     }
 
-    // Certificates and recusals of the day of the visit: nobody can decide these away.
+    // Checks certificates and recusals for the day of the visit; nobody can override these checks.
     private async Task<Refusal?> Unfit(FieldTask task, Arrival arrival, CancellationToken ct) =>
         (await DispatchTask.Decide(officers, db, task, arrival.Crew[0].PersonId, arrival.Crew[1].PersonId, arrival.At, ct)).Try(out _, out var why)
             ? null

@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>到达现场: begins the record with everything the house already knows.</summary>
+/// <summary>到达现场: begins the record with everything the program already knows.</summary>
 internal sealed class BeginInspection(
     MattersDb db,
     IOfficers officers,
@@ -59,11 +59,11 @@ internal sealed class BeginInspection(
         return null;
     }
 
-    // The certificate must hold on the day of the act, not only on the day of dispatch.
+    // The certificate must be valid on the day of the inspection, not only on the day of dispatch.
     private Task<Outcome<IReadOnlyList<CrewMember>>> Fit(FieldTask task, UnitOfWork work) =>
         DispatchTask.Decide(officers, db, task, task.LeadPersonId!, task.SecondPersonId!, work.Now, work.Cancellation);
 
-    // Pure: what the registry and the order already say is not asked of the officer again.
+    // Pure: prefills the record from the registry and the order, so that the officer is not asked for the same details again.
     internal static RecordContent Known(FieldTask task, SourceEnterprise? enterprise, Request request, bool hearsay = false) =>
         new()
         {
@@ -71,7 +71,7 @@ internal sealed class BeginInspection(
             Longitude = request.Longitude,
             Latitude = request.Latitude,
             Accuracy = request.Accuracy,
-            // Whose it is, the officers have yet to find out.
+            // For hearsay about an unregistered place, the officers have yet to find out who the party is.
             PartyName =
                 enterprise is { LegalName.Length: > 0 } ? enterprise.LegalName
                 : hearsay && enterprise is null ? ""

@@ -3,7 +3,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>A record as it begins, with the next number of its bureau.</summary>
+/// <summary>Creates a new inspection record with the next number of its bureau.</summary>
 internal sealed class BlankRecord(MattersDb db, IOfficers officers)
 {
     public async Task<Inspection> For(

@@ -8,7 +8,7 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 /// <summary>综合查一次: one checklist for one visit, however many matters it is made for.</summary>
 internal sealed class CombinedChecklist(ChecklistsInForce checklists, InquiryLaw law, IPermitChecklist permit)
 {
-    /// <summary>What is asked on a task on a Beijing day, with its digest; null when nothing is.</summary>
+    /// <summary>Builds the checklist of a task on a Beijing day, with its digest; null if there are no questions.</summary>
     public async Task<(FormDefinition Form, string Sha256)?> For(FieldTask task, SourceEnterprise? enterprise, DateOnly day, CancellationToken ct)
     {
         var checklist = enterprise is null ? null : await checklists.For(enterprise.Industry, task.Division, day, ct);
@@ -18,7 +18,7 @@ internal sealed class CombinedChecklist(ChecklistsInForce checklists, InquiryLaw
     }
 
     /// <summary>The checklist of the industry, then the questions of each matter; null when there is neither.</summary>
-    /// <returns>The form and its digest; made of two, the SHA-256 of their two digests in hex, one after the other.</returns>
+    /// <returns>The form and its digest. For a combined form, the digest is the SHA-256 of the two hex digests concatenated.</returns>
     private static (FormDefinition Form, string Sha256)? Of(
         (FormDefinition Form, string Sha256)? industry,
         LawVersion<MatterCatalogue> catalogue,
@@ -32,7 +32,7 @@ internal sealed class CombinedChecklist(ChecklistsInForce checklists, InquiryLaw
             .. from matter in catalogue.Body.Of(matters)
             from question in matter.Form
             where !asked.Overlaps(question.SameAs) && !covered.Contains(question.Id)
-            // A bureau may have given one of its own questions the same name; none of its names holds an @.
+            // A bureau may have given one of its own questions the same name; a bureau's names never contain an @.
             select (asked.Contains(question.Id) ? question with { Id = $"{question.Id}@{matter.Code}" } : question).Under(matter.Name),
         ];
         if (industry is not var (form, digest))

@@ -1,9 +1,9 @@
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>What everything done to a record asks first: is it still open, and is the caller one of its two officers.</summary>
+/// <summary>The first checks of every action on a record: whether it is still open, and whether the caller is one of its two officers.</summary>
 internal static class DraftRecord
 {
-    /// <summary>Pure: why nothing can be written into it any more; null while it is open.</summary>
+    /// <summary>Pure: returns why the record can no longer be edited; null while it is open.</summary>
     public static Refusal? Closed(this Inspection record) =>
         record.State switch
         {
@@ -16,20 +16,20 @@ internal static class DraftRecord
             _ => null,
         };
 
-    /// <summary>Pure: a refusal when the caller is not one of the two.</summary>
+    /// <summary>Pure: returns a refusal if the caller is not one of the record's two officers.</summary>
     public static Refusal? NotOfCrew(this Inspection record, Caller caller) =>
         record.Crew.Exists(member => caller.Is(member.PersonId))
             ? null
             : Refusal.OfCaller("not-of-crew", $"这份笔录由{string.Join("、", record.Crew.Select(c => c.Name))}制作，只能由他们填写、封存和补正。");
 
-    /// <summary>In the order of the catalogue, with those that the next commit adds.</summary>
+    /// <summary>Loads the photos in catalogue order, including those that the next commit adds.</summary>
     public static async Task<List<InspectionPhoto>> Photos(this MattersDb db, string recordId, CancellationToken ct)
     {
         await db.Set<InspectionPhoto>().Where(p => p.InspectionId == recordId).LoadAsync(ct);
         return [.. db.Set<InspectionPhoto>().Local.Where(p => p.InspectionId == recordId).OrderBy(p => p.AddedAt).ThenBy(p => p.Id, StringComparer.Ordinal)];
     }
 
-    /// <summary>Signatures on another content than the present one are no signatures any more.</summary>
+    /// <summary>Removes the signatures made on content other than the present content, and returns how many were removed.</summary>
     public static int DropStaleSignatures(Inspection record, IEnumerable<InspectionPhoto> photos)
     {
         var digest = RecordText.ContentDigest(record, photos);

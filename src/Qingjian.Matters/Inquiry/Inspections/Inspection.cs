@@ -52,10 +52,10 @@ internal sealed class Inspection : IStateful<InspectionState>, INumbered, IHolds
     public string? SealedText { get; set; }
     public string? DiscardReason { get; set; }
 
-    /// <summary>The notebook of the phone on which it is or was written.</summary>
+    /// <summary>The notebook of the phone on which the record is or was written.</summary>
     public string? NotebookId { get; set; }
 
-    /// <summary>That phone writes it: the office pages only watch.</summary>
+    /// <summary>Whether that phone is still writing the record; the office pages are then read-only.</summary>
     public bool OnPhone { get; set; }
 
     /// <summary>The <see cref="SignedSheet"/>, byte for byte as it was read and signed on the phone, and its digest.</summary>
@@ -63,7 +63,7 @@ internal sealed class Inspection : IStateful<InspectionState>, INumbered, IHolds
     public string? Sheet { get; set; }
     public string? SheetSha256 { get; set; }
 
-    // It waits for nobody by itself: the task that it was begun for lies before the two officers.
+    // The record has no inbox entry of its own, because its task is already in the two officers' inbox.
     InboxSummary IStateful.DescribeForInbox() =>
         new("inspection", "笔录", $"{Number} {Target}", string.Join("、", Crew.Select(member => member.Name)), State.InChinese(), $"/inspections/{Id}");
 

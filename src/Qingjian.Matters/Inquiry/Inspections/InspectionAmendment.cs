@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>A correction to a sealed record: beside it, never in it.</summary>
+/// <summary>A correction to a sealed record, stored separately so that the record never changes.</summary>
 [TamperEvident("inspection", nameof(InspectionId))]
 internal sealed class InspectionAmendment : IDivisionScoped
 {

@@ -2,13 +2,13 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>What a wing above keeps beside a record; it is handed out with it.</summary>
+/// <summary>Data that a higher-level feature folder stores with an inspection record; they are handed out with the record.</summary>
 internal interface IBesideRecord
 {
     Task<RecordAnnex> Of(Inspection record, CancellationToken ct);
 }
 
-/// <param name="Objects">Whose entries belong to it.</param>
+/// <param name="Objects">The objects whose evidence entries belong to the annex.</param>
 /// <param name="Files">Ids of stored files.</param>
 internal sealed record RecordAnnex(IReadOnlyList<EvidenceObject> Objects, IReadOnlyList<string> Files, IReadOnlyList<BundlePaper> Papers)
 {

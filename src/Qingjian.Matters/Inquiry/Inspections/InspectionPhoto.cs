@@ -11,7 +11,7 @@ internal sealed class InspectionPhoto : IDivisionScoped, IHoldsFiles
     public required string Division { get; init; }
     public required string FileId { get; init; }
 
-    /// <summary>A smaller copy that every browser and office program opens; null where the original does for that.</summary>
+    /// <summary>A smaller copy that every browser and office program can open; null if the original is suitable.</summary>
     public string? ShownFileId { get; init; }
 
     /// <summary>Digest of the original, untouched.</summary>
@@ -35,7 +35,7 @@ internal sealed class InspectionPhoto : IDivisionScoped, IHoldsFiles
     public string? ItemId { get; init; }
     public DateTimeOffset AddedAt { get; init; }
 
-    /// <summary>It shows the party's business licence or identity card, and so nothing of what was found.</summary>
+    /// <summary>Whether the photo shows the party's business licence or identity card, and therefore no finding.</summary>
     public bool ShowsOwnPapers() => Subject.Contains("营业执照", StringComparison.Ordinal) || Subject.Contains("身份证", StringComparison.Ordinal);
 
     IEnumerable<string> IHoldsFiles.Files() => ShownFileId is null ? [FileId] : [FileId, ShownFileId];

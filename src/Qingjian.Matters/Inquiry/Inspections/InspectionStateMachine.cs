@@ -17,11 +17,11 @@ internal enum InspectionState
     Discarded,
 }
 
-/// <summary>The life of an inspection record. What is written into it while it is open is no act: <see cref="WriteInspection"/>, <see
-/// cref="AddPhoto"/>.</summary>
+/// <summary>The state machine of an inspection record. Writing into an open record is not an action: <see cref="WriteInspection"/>,
+/// <see cref="AddPhoto"/>.</summary>
 internal static class InspectionStateMachine
 {
-    /// <summary>Its acts.</summary>
+    /// <summary>The actions on an inspection record.</summary>
     public static readonly StateMachine<Inspection, InspectionState> Table = new StateMachine<Inspection, InspectionState>("inspection", "笔录")
         .AllSingly("检查笔录须逐件办理。")
         .UserAction<SignInspection, SignInspection.Request, SignInspection.Answer>(

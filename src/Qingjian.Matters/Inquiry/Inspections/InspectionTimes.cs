@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>Tells the checks of data when officers were on site, and nothing else of the record.</summary>
+/// <summary>Gives the data checks the times when officers were on site, and nothing else from the records.</summary>
 internal sealed class InspectionTimes(MattersDb db) : IInspectionTimes
 {
     public async Task<IReadOnlyList<(DateTimeOffset From, DateTimeOffset? To)>> Of(
@@ -14,7 +14,7 @@ internal sealed class InspectionTimes(MattersDb db) : IInspectionTimes
             .Inspections.Where(record =>
                 record.EnterpriseId == enterpriseId && record.StartedAt >= from && record.StartedAt < until && record.State != InspectionState.Discarded
             )
-            // The checks run as the house, which no seal binds, and their findings are read by many.
+            // The checks run as the system user, whom no seal restricts, and their findings are read by many.
             .Where(record => !db.CaseSeals.Any(seal => seal.ObjectId == record.Id))
             .OrderBy(record => record.StartedAt)
             .Select(record => new { record.StartedAt, record.EndedAt })

@@ -39,11 +39,11 @@ internal static class InterviewPaper
         };
     }
 
-    /// <summary>Questions and answers, and that nothing follows them.</summary>
+    /// <summary>The questions and answers, followed by a mark that nothing else follows.</summary>
     public static IReadOnlyList<Block> Asked(IEnumerable<Question> rows) =>
         [Head("二、询问内容"), .. rows.Select(row => Flush($"问：{row.Asked}\n答：{row.Answered}")), Flush("（以下空白）")];
 
-    // Whoever signs for the party signs once, for the record and for what he was asked.
+    // The person who signs for the party signs once, for both the record and their interview.
     private static Signature? RefusalOf(Inspection record, string person) =>
         record.Signatures.Find(each => each is { Refused: true, Role: SignatureRole.Party or SignatureRole.Interviewee } && each.Name.Trim() == person);
 

@@ -4,15 +4,15 @@ using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>Each sealed record has the text that was entered, and its row and photos, from which pages and prints are made, still say that text. Each photo
-/// and amendment has its entry.</summary>
+/// <summary>Checks that each sealed record has the text entered in the evidence log, and that its row and photos, from which pages and prints are made, still
+/// match that text. Also checks that each photo and amendment has its log entry.</summary>
 internal sealed class KeptRecords(MattersDb db) : IKeptEvidence
 {
     private const string PhotoPath = "record.photos.";
 
     public async Task Check(RowCheck check, CancellationToken ct)
     {
-        // One by one, so that a row that cannot be read any more is named and the others are still looked at.
+        // Records are checked one by one, so that an unreadable row is reported and the others are still checked.
         foreach (var id in await db.Inspections.Where(r => r.SealedAt != null || r.SealedText != null).Select(r => r.Id).ToListAsync(ct))
         {
             try
@@ -51,7 +51,7 @@ internal sealed class KeptRecords(MattersDb db) : IKeptEvidence
         if (!check.Digest(place, subject, "封存的笔录", Encoding.UTF8.GetBytes(record.SealedText ?? ""), record.Sha256))
             return;
         var photos = await db.Set<InspectionPhoto>().AsNoTracking().Where(photo => photo.InspectionId == id).ToListAsync(ct);
-        // The row is read without the informant whom it may quote.
+        // The row is read with any quoted informant masked, so the sealed text is masked too.
         var entered = JsonNode.Parse(StoredQuotes.HideInJson(record.SealedText!))!;
         foreach (var path in RowCheck.Differences(entered, JsonNode.Parse(StoredQuotes.HideInJson(RecordText.Seal(record, photos)))))
             check.Add(
@@ -63,7 +63,7 @@ internal sealed class KeptRecords(MattersDb db) : IKeptEvidence
             );
     }
 
-    // Its digest was taken of a finer time than the row keeps, so its words are held against the paper that was issued with it.
+    // An amendment's digest covers a more precise time than the row stores, so its text is compared with the paper that was issued with it instead.
     private static Task Amended(RowCheck check, InspectionAmendment amendment, string? paper, string place, CancellationToken ct)
     {
         var subject = $"inspection/{amendment.InspectionId}";

@@ -2,7 +2,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>The inspection records of an area, or mine.</summary>
+/// <summary>Lists the inspection records of an area, or the caller's own.</summary>
 internal static class ListInspections
 {
     /// <param name="Mine">Only records the caller is on.</param>
@@ -25,7 +25,7 @@ internal static class ListInspections
         int PutRight
     )
     {
-        /// <summary>Its key is lost: what was found and put right is not known.</summary>
+        /// <summary>The record's encryption key is lost, so what was found and rectified is unknown.</summary>
         public bool Unreadable { get; init; }
     }
 
@@ -88,7 +88,7 @@ internal static class ListInspections
         return rows;
     }
 
-    // Each record holds a copy of its whole checklist. An export reads one of those that have the same digest.
+    // Each record stores a copy of its whole checklist. An export reads only one copy for each digest.
     private static async Task<List<Row>> Views(IReadOnlyList<Inspection> records, MattersDb db, CancellationToken ct)
     {
         List<string> ids = [.. records.Where(r => r is { Checklist: null, ChecklistSha256: not null }).DistinctBy(r => r.ChecklistSha256).Select(r => r.Id)];

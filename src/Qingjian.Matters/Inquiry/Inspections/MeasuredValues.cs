@@ -3,7 +3,7 @@ using MeasuredValue = Qingjian.Matters.Contract.MeasuredValue;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>The values in records, to be held against the calibration of their instruments.</summary>
+/// <summary>The measured values in records, to be compared with the calibration of their instruments.</summary>
 internal sealed class MeasuredValues(MattersDb db) : IMeasuredValues
 {
     public static void Map(RouteGroupBuilder records) =>

@@ -3,7 +3,7 @@ namespace Qingjian.Matters.Inquiry.Inspections;
 /// <summary>An officer cannot be in two places at once: records of the same officer may not overlap.</summary>
 internal static class OnePlaceAtATime
 {
-    /// <summary>A refusal when one of the two has begun a record elsewhere and not ended it.</summary>
+    /// <summary>Returns a refusal if either officer has begun a record elsewhere and not ended it.</summary>
     public static async Task<Refusal?> Unfinished(MattersDb db, string lead, string second, CancellationToken ct)
     {
         var open = await Of(db, lead, second).Where(r => r.State == InspectionState.Draft && r.EndedAt == null).FirstOrDefaultAsync(ct);
@@ -15,7 +15,7 @@ internal static class OnePlaceAtATime
             );
     }
 
-    /// <summary>A refusal when one of the two has another record that overlaps [from, to).</summary>
+    /// <summary>Returns a refusal if either officer has another record that overlaps [from, to).</summary>
     public static async Task<Refusal?> Overlap(
         MattersDb db,
         string recordId,
@@ -40,7 +40,7 @@ internal static class OnePlaceAtATime
         );
     }
 
-    // Beyond one's own area too: the officer is one person.
+    // Includes records outside the caller's area, because an officer cannot be in two areas at once either.
     private static IQueryable<Inspection> Of(MattersDb db, string lead, string second) =>
         db
             .Inspections.IgnoreQueryFilters()

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>Identity and telephone numbers of people in a record: whole for those who carry the matter on, masked for other readers.</summary>
+/// <summary>Identity and telephone numbers of people in a record: shown in full to those who handle the matter, masked for other readers.</summary>
 internal static class PersonsInRecord
 {
     private static readonly Permission[] Needing = [Permission.HandleTasks, Permission.ReviewCases, Permission.LegalReview, Permission.DecideCases];

@@ -2,7 +2,7 @@ using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>Sets a record as a paper, with what lies beside its row: photos, signatures, corrections.</summary>
+/// <summary>Lays a record out as a paper, together with its related data: photos, signatures and corrections.</summary>
 internal sealed class PrintedRecord(MattersDb db, IOfficers officers, FileStore files, PublicSite site, Rulebook book)
 {
     // A photo sheet is for reading; the original stays with the evidence.

@@ -66,7 +66,7 @@ internal sealed record RecordContent
     /// <summary>现场处置措施.</summary>
     public string Measures { get; init; } = "";
 
-    // What follows is left out of the text while it is null: signatures on records without it keep their digest.
+    // The following properties are left out of the serialised text while null, so that signatures on records without them keep their digest.
 
     /// <summary>当事人类别, where the officers asked for it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -90,11 +90,11 @@ internal sealed record RecordContent
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<PutRight>? PutRight { get; init; }
 
-    /// <summary>For each part that the officer rewrote, by its field: what the answers had written there.</summary>
+    /// <summary>For each part that the officer rewrote, keyed by its field: the text that had been generated from the answers.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyDictionary<string, string>? Drafted { get; init; }
 
-    /// <summary>The same with numbers of people and telephones in half width, as papers print them.</summary>
+    /// <summary>Returns a copy with identity and telephone numbers in half width, as papers print them.</summary>
     public RecordContent Normalised() =>
         this with
         {
@@ -108,7 +108,7 @@ internal sealed record RecordContent
 /// <summary>A value measured or read on site, as shown, with its unit.</summary>
 internal sealed record Measurement(string Point, string Item, string Value, string Unit, string Method, DateTimeOffset At)
 {
-    /// <summary>What it is the value of, and by which instrument; null for a value that was only noted.</summary>
+    /// <summary>What was measured, and with which instrument; null for a value that was only noted.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Gauging? Gauging { get; init; }
 }
@@ -129,7 +129,7 @@ internal sealed record Gauging(
     string? Monitor = null
 )
 {
-    /// <summary>Why a value read at this instant cannot bear a finding alone; null when it can.</summary>
+    /// <summary>Returns why a value read at this instant cannot support a finding on its own; null if it can.</summary>
     public string? Unfit(DateTimeOffset at) =>
         CalibratedUntil is not { } day ? "仪器检定有效期未登记，读数仅供参考"
         : day < BeijingTime.DayOf(at) ? $"仪器检定已于{BeijingTime.InChinese(day)}到期，读数仅供参考"
@@ -163,7 +163,7 @@ internal sealed record Question(string Asked, string Answered);
 
 /// <summary>A signature on the record, or the note that it was refused.</summary>
 /// <param name="Role">Who signs.</param>
-/// <param name="PersonId">Person of the house; null for party and witness.</param>
+/// <param name="PersonId">A user of this installation; null for party and witness.</param>
 /// <param name="Name">Who signed, or should have.</param>
 /// <param name="FileId">Picture of the signature; null when refused.</param>
 /// <param name="Refused">The party refused to sign (办法30 art 28).</param>
@@ -183,11 +183,11 @@ internal sealed record Signature(
     string ContentSha256
 )
 {
-    /// <summary>Tells the signers of a record apart: a later signature of the same one takes the place of the earlier.</summary>
+    /// <summary>The key that identifies a signer of a record. A later signature with the same key replaces the earlier one.</summary>
     public static (SignatureRole, string?) Signer(SignatureRole role, string? personId, string name) =>
         (role, role == SignatureRole.Interviewee ? name : personId);
 
-    /// <summary>For an officer who signed on his own phone: the code that it gave back, which bears that phone's signature on the digest.</summary>
+    /// <summary>For an officer who signed on their own phone: the code that the phone returned, which contains that phone's signature on the digest.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Code { get; init; }
 }

@@ -56,7 +56,7 @@ internal static class RecordPaper
             yield return Body($"{Clock(handed)}，向现场负责人{c.SiteContact}当面送达《行政检查通知书》。");
     }
 
-    // What nobody entered is left out: the record does not say that the party has none.
+    // Empty fields are left out, so that the record does not imply that the party has no such detail.
     private static Field[][] Party(RecordContent c)
     {
         var words = PartyWords.Of(c.PartyForm);
@@ -91,7 +91,7 @@ internal static class RecordPaper
         }
     }
 
-    // Numbered by those that are there: a gap would look like a missing page.
+    // Only the attachments that exist are numbered, because a gap would look like a missing page.
     private static IEnumerable<(string Title, IEnumerable<Block> Blocks)> Attached(Inspection record, IReadOnlyList<InspectionPhoto> photos)
     {
         var c = record.Content;
@@ -138,7 +138,7 @@ internal static class RecordPaper
             );
     }
 
-    // 照片页, behind the signatures: what each shows stands in the catalogue that was signed.
+    // 照片页 (photo sheets), placed after the signatures. What each photo shows is stated in the signed catalogue.
     private static IEnumerable<Block> Sheets(IReadOnlyList<InspectionPhoto> photos, IReadOnlyDictionary<string, byte[]> pictures)
     {
         if (photos.Count == 0)

@@ -9,7 +9,7 @@ internal sealed class RecordedParties(MattersDb db) : IRecordedParties
             .Inspections.AsNoTracking()
             .Where(record => record.SealedAt != null && enterpriseIds.Contains(record.EnterpriseId!))
             .Where(record => !db.Set<InspectionAmendment>().Any(amendment => amendment.InspectionId == record.Id))
-            // The file of a source is read by many who may not know of a case under seal.
+            // Records under seal are left out, because a source's file is read by many people who must not learn of a sealed case.
             .Where(record => !db.CaseSeals.Any(seal => seal.ObjectId == record.Id))
             .OrderByDescending(record => record.SealedAt)
             .ThenBy(record => record.Id)

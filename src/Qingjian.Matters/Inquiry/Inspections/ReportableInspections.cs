@@ -5,7 +5,7 @@ using Qingjian.Platform.Messaging.Upward;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>Sealed records for upper platforms. The code of the party is that of its file, where it can still be mended.</summary>
+/// <summary>Sealed records for higher-level platforms. The party's code is taken from its enterprise file, where it can still be corrected.</summary>
 internal sealed class ReportableInspections(MattersDb db, ISources sources) : IReportable
 {
     private sealed record Visit(

@@ -57,7 +57,7 @@ internal static class SealCheck
         void Say(string field, string message) => faults.Add(new(field, message));
     }
 
-    /// <summary>Interviews that outlast the inspection whose record holds them.</summary>
+    /// <summary>Lists a fault for each interview that ends after the inspection whose record contains it.</summary>
     public static IReadOnlyList<Fault> LateInterviews(Inspection record) =>
         [
             .. from each in record.Content.Interviews.Index()

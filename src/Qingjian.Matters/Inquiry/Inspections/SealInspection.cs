@@ -32,7 +32,7 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : EntityA
 
     public override async Task<Refusal?> Guard(Inspection entity, UnitOfWork work) => entity.NotOfCrew(work.Caller) ?? entity.Closed() ?? await Lacks(entity, work);
 
-    /// <summary>What stands in the way whoever seals it.</summary>
+    /// <summary>Checks the conditions for sealing that apply whoever seals the record.</summary>
     public async Task<Refusal?> Lacks(Inspection entity, UnitOfWork work) =>
         SealCheck.AsRefusal(SealCheck.Of(entity, await db.Photos(entity.Id, work.Cancellation), work.Now))
         ?? await Unqualified(entity, work.Cancellation)
@@ -40,20 +40,20 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : EntityA
 
     public override async Task<Refusal?> Execute(Inspection entity, Request request, UnitOfWork work) => await work.Check([Interviews], entity) ?? await Seal(entity, work);
 
-    /// <summary>Seals a record that lacks nothing.</summary>
+    /// <summary>Seals a record that has passed the checks.</summary>
     public async Task<Refusal?> Seal(Inspection entity, UnitOfWork work)
     {
         entity.SealedText = RecordText.Seal(entity, await db.Photos(entity.Id, work.Cancellation));
         entity.Sha256 = RecordText.Digest(entity.SealedText);
         (entity.SealedAt, entity.SealedBy) = (work.Now, work.Caller.PersonId);
-        // A head who takes in a record from a phone was not on site.
+        // A head who accepts a record from a phone was not on site.
         var what = entity.Crew.Any(officer => work.Caller.Is(officer.PersonId))
             ? "封存现场检查笔录"
             : $"{string.Join('、', entity.Crew.Select(officer => officer.Name))}在现场签字的检查笔录入卷封存";
         work.AddHistory(what).AttachDigest(entity.Sha256).Audit.AddEvidence("evidence.add", entity.Sha256, Encoding.UTF8.GetByteCount(entity.SealedText));
         var task = await db.Tasks.SingleAsync(task => task.Id == entity.TaskId, work.Cancellation);
         await RegisterNotice(entity, work);
-        // A record that was taken in beside the task's own tells the task nothing.
+        // A record that was accepted in addition to the task's own record sends no feedback to the task.
         return task.InspectionId != entity.Id
             ? null
             : await work.RunAction<FieldTask, TakeFeedback, Visit>(
@@ -64,7 +64,7 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : EntityA
 
     public static Task<Answer> Fixed(Inspection entity, UnitOfWork work) => Task.FromResult(new Answer(entity.Sha256!));
 
-    // The record says that the notice was handed over, and the party has signed it, or refused to before a witness.
+    // Registers service of the notice if the record says that it was handed over. The party has signed the record, or refused to before a witness.
     private async Task RegisterNotice(Inspection record, UnitOfWork work)
     {
         if (record.Content is not { NoticeHandedAt: { } at } said)
@@ -93,7 +93,7 @@ internal sealed class SealInspection(MattersDb db, IOfficers officers) : EntityA
         };
     }
 
-    // 评查细则: a certificate that did not hold on the day of the act is a fatal defect.
+    // 评查细则: a certificate that was not valid on the day of the inspection is a fatal defect.
     private async Task<Refusal?> Unqualified(Inspection record, CancellationToken ct)
     {
         foreach (var member in record.Crew)

@@ -1,11 +1,11 @@
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>Finds a sealed record by its check code. What a phone printed has no number, and the digest of the signed sheet.</summary>
+/// <summary>Finds a sealed record by its check code. A printout from a phone has no number, and shows the digest of the signed sheet.</summary>
 internal sealed class SealedRecords(MattersDb db, Rulebook book, IOfficers officers) : IIssued
 {
     public async Task<Issued?> Find(string digest, string? number, CancellationToken ct)
     {
-        // What begins with the digest lies between it and its last continuation: an index answers that.
+        // Every value that starts with the digest sorts between the digest and the digest padded with f, so an index can answer this range query.
         var (records, last) = (db.Inspections.IgnoreQueryFilters().AsNoTracking().Where(r => r.Sha256 != null), digest.PadRight(64, 'f'));
         var found = number is null
             ? records.Where(r => r.SheetSha256!.CompareTo(digest) >= 0 && r.SheetSha256.CompareTo(last) <= 0)

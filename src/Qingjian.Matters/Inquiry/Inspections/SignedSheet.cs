@@ -2,12 +2,10 @@ using System.Text.Json.Serialization;
 
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>
-/// A record as a phone showed it for reading and signing. Its paper is set from these very words, so what is printed is what was read; the number, which
-/// the phone may not have known, is all that the house adds.
-/// </summary>
+/// <summary>A record as a phone showed it for reading and signing. Its paper is set from exactly this text, so what is printed is what was read; the server
+/// adds only the number, which the phone may not have known.</summary>
 /// <param name="Exhibits">Ids that the phone gave its files, in the order of the catalogue.</param>
-/// <param name="Colleague">The code by which the second phone's notes were taken in; null when they were not.</param>
+/// <param name="Colleague">The code by which the second phone's notes were imported; null if they were not.</param>
 /// <param name="Head">Rows of the form at the top.</param>
 internal sealed record SignedSheet(
     string NotebookId,
@@ -20,7 +18,7 @@ internal sealed record SignedSheet(
     IReadOnlyList<SignedSheet.Part> Parts
 )
 {
-    /// <summary>How what phones write is read: nothing that is needed may lack, and a newer phone may say more.</summary>
+    /// <summary>Options for reading what phones write: required members must be present, and extra members from a newer phone are ignored.</summary>
     public static readonly JsonSerializerOptions Reading = new(StoredJson.Options)
     {
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Skip,
@@ -34,10 +32,10 @@ internal sealed record SignedSheet(
 
     internal sealed record Part(string Title, IReadOnlyList<string> Paragraphs);
 
-    /// <exception cref="JsonException">The text is no sheet.</exception>
+    /// <exception cref="JsonException">The text is not a sheet.</exception>
     public static SignedSheet Read(string text) => JsonSerializer.Deserialize<SignedSheet>(text, Reading) ?? throw new JsonException("No sheet.");
 
-    /// <summary>Whether all that the content says of the facts stands in the words that were read.</summary>
+    /// <summary>Whether every statement of fact in the content appears in the text that was read.</summary>
     public bool ShowsItsContent()
     {
         var read = string.Join('\n', Parts.SelectMany(part => part.Paragraphs));
@@ -45,7 +43,7 @@ internal sealed record SignedSheet(
         return said.SelectMany(text => text.Split('\n')).All(line => read.Contains(line.Trim(), StringComparison.Ordinal));
     }
 
-    /// <summary>Its blocks; numbers of people stand as <paramref name="shown"/> has them, which may be masked.</summary>
+    /// <summary>Builds the sheet's blocks. Identity and telephone numbers appear as in <paramref name="shown"/>, where they may be masked.</summary>
     public IEnumerable<Block> Blocks(RecordContent shown)
     {
         var numbers = Numbers(Content).Zip(Numbers(shown)).Where(pair => pair.First.Length > 0 && pair.First != pair.Second).ToList();

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Inspections;
 
-/// <summary>What a phone wrote, for the record that waited for it.</summary>
-/// <param name="Photos">Photos and films that are at the server.</param>
+/// <summary>The content written on a phone, to be applied to the record that was waiting for it.</summary>
+/// <param name="Photos">Photos and films that have reached the server.</param>
 internal sealed record PhoneRecord(DateTimeOffset StartedAt, DateTimeOffset? EndedAt, RecordContent Content, IReadOnlyList<InspectionPhoto> Photos)
 {
     public void Into(Inspection record, MattersDb db)
@@ -11,7 +11,7 @@ internal sealed record PhoneRecord(DateTimeOffset StartedAt, DateTimeOffset? End
     }
 }
 
-/// <summary>转到电脑续写: the phone is lost or its record unfit; the two officers go on in the office pages and have it signed there.</summary>
+/// <summary>转到电脑续写: the phone is lost or its record is unusable, so the two officers continue in the office pages and have the record signed there.</summary>
 internal sealed class ContinueInOffice(MattersDb db) : EntityAction<Inspection, PhoneRecord>
 {
     public override Task<Refusal?> Execute(Inspection entity, PhoneRecord request, UnitOfWork work)
@@ -21,11 +21,11 @@ internal sealed class ContinueInOffice(MattersDb db) : EntityAction<Inspection, 
     }
 }
 
-/// <summary>封存 of a record that was signed on a phone: it has to pass all that any other has to.</summary>
+/// <summary>封存 of a record that was signed on a phone. It must pass the same checks as any other record.</summary>
 internal sealed class SealFromPhone(MattersDb db, SealInspection sealing) : EntityAction<Inspection, SealFromPhone.Signed>
 {
     /// <param name="Sheet">Text of the <see cref="SignedSheet"/>.</param>
-    /// <param name="Signatures">Each on the digest of that text.</param>
+    /// <param name="Signatures">The signatures, each made on the digest of the sheet's text.</param>
     internal sealed record Signed(PhoneRecord Record, string Sheet, IReadOnlyList<Signature> Signatures);
 
     public override async Task<Refusal?> Execute(Inspection entity, Signed request, UnitOfWork work)

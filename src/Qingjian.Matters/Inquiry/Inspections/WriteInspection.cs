@@ -29,7 +29,7 @@ internal static class WriteInspection
         return new Answer(record.Version, dropped);
     }
 
-    // Only what can never be right is refused here; what is merely missing waits for the seal.
+    // Refuses only values that can never be valid; missing values are checked when the record is sealed.
     internal static Refusal? Wrong(Inspection record, Request request, int beforeArrival, DateTimeOffset now)
     {
         var faults = new Dictionary<string, string[]>();

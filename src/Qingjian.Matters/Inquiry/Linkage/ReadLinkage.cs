@@ -4,17 +4,18 @@ using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Matters.Inquiry.Linkage;
 
-/// <summary>三监联动 of a period: how long each step takes, what comes of it, how fast an alarm brings somebody; as a page and as a paper (定期总结).</summary>
+/// <summary>三监联动 statistics for a period: how long each step takes, what the results are, and how fast an alarm leads to a visit. Shown as a page and as a
+/// paper (定期总结).</summary>
 internal sealed class ReadLinkage(MattersDb db, InquiryLaw law, IDivisions divisions)
 {
-    /// <param name="Median">Hours in the middle; half took less.</param>
-    /// <param name="Limit">Hours of a normal task.</param>
+    /// <param name="Median">The median duration in hours.</param>
+    /// <param name="Limit">The time limit in hours for a task of normal priority.</param>
     /// <param name="Late">Tasks that took longer.</param>
     internal sealed record Step(TaskState State, string WaitsFor, int Count, decimal Median, decimal Limit, int Late);
 
     internal sealed record Part(string Name, int Tasks, int Ended, int Found);
 
-    /// <summary>From the end of the exceeding hour to the task and to the gate.</summary>
+    /// <summary>Time from the end of the exceeding hour to the task, and to arrival at the enterprise's gate.</summary>
     internal sealed record Quick(decimal LimitHours, int Alarms, int InTime, decimal? TaskMedian, decimal? GateMedian);
 
     /// <summary>Imported checks are among the tasks, but have no times of their steps.</summary>

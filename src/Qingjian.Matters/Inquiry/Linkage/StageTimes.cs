@@ -2,10 +2,10 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Inquiry.Linkage;
 
-/// <summary>How long a task stood in each state, from its time line.</summary>
+/// <summary>How long a task stayed in each state, from its history.</summary>
 internal static class StageTimes
 {
-    /// <param name="State">State it stood in.</param>
+    /// <param name="State">The state that the task was in.</param>
     /// <param name="From">Since when.</param>
     /// <param name="Hours">How long.</param>
     internal sealed record Stage(TaskState State, DateTimeOffset From, decimal Hours);

@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Inquiry.OffSite;
 
-/// <summary>改为非现场检查: nobody drives there, and no visit is counted. Whoever stands on the positive list is checked like this unless there is a clue.</summary>
+/// <summary>改为非现场检查: nobody goes on site, and no visit is counted. An enterprise on the positive list is checked this way unless there is a clue.</summary>
 internal sealed class CheckRemotely(IListings listings) : EntityAction<FieldTask, EmptyRequest>
 {
     public override async Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) =>
@@ -30,7 +30,7 @@ internal sealed class CheckRemotely(IListings listings) : EntityAction<FieldTask
     }
 }
 
-/// <summary>The result comes back to the task. A suspicion became a clue, which brings a visit.</summary>
+/// <summary>Records the result of an off-site check on its task. A suspicion has become a clue, which leads to a visit.</summary>
 internal sealed class TakeRemote : EntityAction<FieldTask, Visit>
 {
     public override Task<Refusal?> Execute(FieldTask entity, Visit request, UnitOfWork work)

@@ -12,8 +12,8 @@ internal enum RemoteState
     Suspect,
 }
 
-/// <summary>非现场检查: officers judge an enterprise by what the house and the enterprise itself can show. What they looked at is frozen with the result.
-/// The enterprise does not see it; it is asked for papers by a <see cref="MaterialRequest"/>.</summary>
+/// <summary>非现场检查: officers judge an enterprise by what the program and the enterprise itself can show. What they looked at is frozen with the result. The
+/// enterprise does not see the check; it is asked for papers by a <see cref="MaterialRequest"/>.</summary>
 internal sealed class RemoteCheck : IStateful<RemoteState>, IWithdrawable
 {
     public required string Id { get; init; }

@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.OffSite;
 
-/// <summary>What the house holds of an enterprise without going there: thirty days of automatic monitoring, amounts against the permit, credit, papers
-/// given.</summary>
+/// <summary>The data available on an enterprise without a visit: thirty days of automatic monitoring, amounts compared with the permit, credit, and papers
+/// submitted.</summary>
 internal sealed class WhatCanBeSeen(MattersDb db, IPublicFigures figures, ICredit credit)
 {
     public async Task<IReadOnlyList<string>> Of(RemoteCheck check, CancellationToken ct)

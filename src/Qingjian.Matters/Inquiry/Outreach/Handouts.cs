@@ -4,13 +4,13 @@ namespace Qingjian.Matters.Inquiry.Outreach;
 /// <param name="Copies">0 where it was only shown or sent as a file.</param>
 internal sealed record HandedMaterial(string Id, int Copies);
 
-/// <summary>Keeps which materials went out on a visit.</summary>
+/// <summary>Records which materials were handed out on a visit.</summary>
 internal static class Handouts
 {
     private const int MaxCopies = 10_000;
 
-    /// <summary>Puts these in the place of what was entered for the task; with the next commit.</summary>
-    /// <returns>The materials in words, for the time line.</returns>
+    /// <summary>Replaces the handouts entered for the task. The change is saved with the next commit.</summary>
+    /// <returns>The materials as text, for the history.</returns>
     public static async Task<Outcome<string>> Replace(MattersDb db, string taskId, IReadOnlyList<HandedMaterial> handed, CancellationToken ct)
     {
         var ids = handed.Select(each => each.Id).Distinct().ToList();

@@ -21,8 +21,8 @@ internal static class ListOutreach
         long Version
     );
 
-    /// <param name="Material">Only visits on which this was used.</param>
-    /// <param name="TaskId">Only this one.</param>
+    /// <param name="Material">Only visits on which this material was used.</param>
+    /// <param name="TaskId">Only this task.</param>
     internal sealed record Filter(string? Material = null, string? TaskId = null);
 
     internal sealed record Totals(int Visits, int Targets, int People, int Copies);

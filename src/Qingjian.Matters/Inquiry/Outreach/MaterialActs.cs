@@ -59,7 +59,7 @@ internal sealed class RestockMaterial : EntityAction<OutreachMaterial, RestockMa
     }
 }
 
-/// <summary>修改: the time line keeps what stood there.</summary>
+/// <summary>修改: the history keeps the earlier content.</summary>
 internal sealed class EditMaterial(FileStore files) : EntityAction<OutreachMaterial, EditMaterial.Request>
 {
     internal sealed record Request(

@@ -27,7 +27,7 @@ internal enum OutreachMaterialKind
     Other,
 }
 
-/// <summary>普法材料. Every office of the installation may use it; the area that entered it keeps it.</summary>
+/// <summary>普法材料. Every office of the installation may use it; the area that entered it maintains it.</summary>
 internal sealed class OutreachMaterial : IStateful<OutreachMaterialState>, IInstallationWide
 {
     public required string Id { get; init; }
@@ -39,7 +39,7 @@ internal sealed class OutreachMaterial : IStateful<OutreachMaterialState>, IInst
     public string Summary { get; set; } = "";
     public IReadOnlyList<string> FileIds { get; set; } = [];
 
-    /// <summary>Printed copies that came into stock, in all; 0 for what is only a file.</summary>
+    /// <summary>The total number of printed copies taken into stock; 0 for a material that is only a file.</summary>
     public int Copies { get; set; }
     public required string MadeBy { get; init; }
     public DateTimeOffset MadeAt { get; init; }

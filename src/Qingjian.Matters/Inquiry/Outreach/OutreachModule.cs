@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Outreach;
 internal static class OutreachModule
 {
     /// <param name="Uses">Visits on which it was used.</param>
-    /// <param name="Left">Copies in stock, negative where more went out than was entered; null for what is only a file.</param>
+    /// <param name="Left">Copies in stock, negative if more were handed out than were entered; null for a material that is only a file.</param>
     internal sealed record Row(
         string Id,
         string Title,
@@ -68,7 +68,7 @@ internal static class OutreachModule
         materials.MapWorkflow(OutreachMaterialStateMachine.Table);
     }
 
-    // The stock is one for all who use it, so the visits of every area count.
+    // All users share one stock, so the visits of every area count.
     private static async Task<List<Row>> Counted(List<OutreachMaterial> materials, MattersDb db, CancellationToken ct)
     {
         var ids = materials.ConvertAll(material => material.Id);

@@ -2,7 +2,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>Tasks, for whoever invites an expert.</summary>
+/// <summary>Looks up tasks for the feature that invites experts.</summary>
 internal sealed class AdvisedTasks(MattersDb db) : IAdvisable
 {
     public async Task<AdvisedMatter?> Find(string id, CancellationToken ct) =>

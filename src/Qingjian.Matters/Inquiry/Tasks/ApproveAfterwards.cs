@@ -1,6 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>Gives the task of a visit that was made at once its 行政检查审批表, where the case file looks for it. No notice is issued for a past day.</summary>
+/// <summary>Issues the 行政检查审批表 for the task of a visit that was made at once, so that the case file finds it there. No notice is issued for a past
+/// day.</summary>
 [Issues("DOC02")]
 internal sealed class ApproveAfterwards : EntityAction<FieldTask, ApproveAfterwards.Form>
 {

@@ -24,6 +24,6 @@ internal static class CarryFindings
         return null;
     }
 
-    /// <summary>What a clue is told of a visit.</summary>
+    /// <summary>Converts a visit to the findings that are recorded on a clue.</summary>
     public static Findings Of(FieldTask task, Visit visit) => new(visit.Findings, [.. task.Crew.Select(member => member.PersonId)]);
 }

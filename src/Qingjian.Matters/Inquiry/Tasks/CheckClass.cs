@@ -15,7 +15,7 @@ internal enum CheckClass
 
 internal static class CheckClasses
 {
-    /// <summary>The class of a task, by the ids of what it came from. What follows a clue, a problem or a case is about that one matter.</summary>
+    /// <summary>The class of a task, from the ids of its origins. A task that follows a clue, a problem or a case is about that single matter.</summary>
     public static CheckClass Of(string? campaign, string? clue, string? problem, string? file) =>
         campaign is not null ? CheckClass.Campaign
         : (clue ?? problem ?? file) is not null ? CheckClass.Single

@@ -5,8 +5,8 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>行政检查 as the rules of 2025 count them: the visits, and the checks that were made without going there. No official formula of the rates
-/// was found, so each says its own.</summary>
+/// <summary>行政检查 as the rules of 2025 count them: visits and off-site checks. No official formula for the rates was found, so each rate states its own
+/// formula.</summary>
 internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces workplaces, IPenalisedCases penalised) : InspectionSet(db, law, workplaces)
 {
     private const string Own = "；本系统的算法，没有找到官方公式";
@@ -75,7 +75,7 @@ internal sealed partial class CheckSet(MattersDb db, InquiryLaw law, IWorkplaces
     private static partial Regex Punishes();
 }
 
-/// <summary>What the room of cases tells the count of checks.</summary>
+/// <summary>What the cases module supplies to the count of checks.</summary>
 internal interface IPenalisedCases
 {
     /// <summary>Ids of the cases in which a penalty stands, for a query of the same context.</summary>

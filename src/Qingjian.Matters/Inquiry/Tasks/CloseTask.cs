@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>办结 by the side that initiated. A clue that the visit did not bear out ends with the task; what was found waits for its case.</summary>
+/// <summary>办结 by the initiating side. A clue that the visit did not confirm ends with the task; a confirmed clue waits for its case.</summary>
 internal sealed class CloseTask(MattersDb db) : EntityAction<FieldTask, Remarked>
 {
     public override Task<Refusal?> Guard(FieldTask entity, UnitOfWork work) => work.Check([TaskRules.NotOwn, .. TaskRules.Step], (entity, work));
@@ -13,7 +13,7 @@ internal sealed class CloseTask(MattersDb db) : EntityAction<FieldTask, Remarked
         return End(db, entity, work);
     }
 
-    /// <summary>Ends a task whatever ended it.</summary>
+    /// <summary>Ends a task, whatever the cause of its ending.</summary>
     public static async Task<Refusal?> End(MattersDb db, FieldTask entity, UnitOfWork work)
     {
         entity.ClosedAt = work.Now;

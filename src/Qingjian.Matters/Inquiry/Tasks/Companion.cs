@@ -13,16 +13,16 @@ internal enum Joining
 }
 
 /// <summary>Somebody on a task beside its two officers.</summary>
-/// <param name="Division">Area of his unit.</param>
-/// <param name="Note">What he found or sampled; null until he says so.</param>
+/// <param name="Division">The area of the companion's unit.</param>
+/// <param name="Note">What the companion found or sampled; null until the companion reports it.</param>
 internal sealed record Companion(string PersonId, string Name, string Unit, string Division, Joining Joining, string? Note = null)
 {
-    /// <summary>He is an officer of another city, who does not read the task.</summary>
+    /// <summary>Whether the companion is an officer of another city, who does not read the task.</summary>
     public bool FromElsewhere { get; init; }
 
     public bool OwesNote() => Joining != Joining.Informed && Note is null;
 
-    /// <summary>He is told of the task while it runs; whoever goes along says what he did once the officers were there.</summary>
+    /// <summary>A companion gets a copy of the task while it runs. A companion who goes along is asked to report once the officers have arrived.</summary>
     public IEnumerable<InboxEntry> InboxEntries(FieldTask task, InboxEntry step)
     {
         if (FromElsewhere)

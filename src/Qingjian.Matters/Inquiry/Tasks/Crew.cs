@@ -9,7 +9,7 @@ internal static class Crew
     public static Refusal? NotOfCrew(this FieldTask task, Caller caller) =>
         task.Has(caller) ? null : Refusal.OfCaller("not-of-crew", $"这项任务派给了{string.Join("、", task.Crew.Select(c => c.Name))}，只能由他们办理。");
 
-    /// <summary>Its officers are on site, or go on that day.</summary>
+    /// <summary>Matches tasks whose officers are on site, or are due to go on that day.</summary>
     public static Expression<Func<FieldTask, bool>> IsOutOn(DateOnly day) =>
         t => t.State == TaskState.OnSite || (t.VisitOn == day && (t.State == TaskState.Dispatched || t.State == TaskState.Accepted));
 

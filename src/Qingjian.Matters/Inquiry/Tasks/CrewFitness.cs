@@ -2,8 +2,8 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>What is asked of two officers beyond their certificates: nothing bars them, each can work one of the devices that the task needs, and together
-/// they can work all, and one of them can write the record.</summary>
+/// <summary>The requirements on two officers beyond their certificates: neither is barred, each can operate at least one of the devices that the task needs,
+/// together they can operate all, and one of them can write the record.</summary>
 internal sealed class CrewFitness(IAssignmentBars bars, IDeviceSkills skills, IPostHolders holders, MattersDb db)
 {
     private static readonly string[] Fields = ["lead", "second"];
@@ -21,7 +21,7 @@ internal sealed class CrewFitness(IAssignmentBars bars, IDeviceSkills skills, IP
 
     public static string Lacks(IEnumerable<TaskDevice> devices) => $"没有{string.Join("、", devices.Select(each => each.Name))}的操作资格";
 
-    /// <summary>Lets the task name these kinds of device; null leaves those it has.</summary>
+    /// <summary>Sets the kinds of device that the task needs; null leaves them unchanged.</summary>
     public Refusal? Need(FieldTask task, IReadOnlyList<string>? codes)
     {
         if (codes is null)

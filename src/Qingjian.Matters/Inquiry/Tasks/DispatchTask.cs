@@ -3,7 +3,7 @@ using Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>派发 to two officers whose certificates hold on the day of the visit (处罚法 art 42, 办法30 art 10). Sending them approves the visit.</summary>
+/// <summary>派发 to two officers whose certificates are valid on the day of the visit (处罚法 art 42, 办法30 art 10). Dispatching them approves the visit.</summary>
 [Issues("DOC02", "DOC03")]
 internal sealed class DispatchTask(
     MattersDb db,
@@ -101,7 +101,7 @@ internal sealed class DispatchTask(
         var crew = chosen.Result();
         (entity.Crew, entity.LeadPersonId, entity.SecondPersonId, entity.VisitOn) = ([.. crew], crew[0].PersonId, crew[1].PersonId, day);
         entity.ReturnReason = null;
-        // Nobody reports before the day that is approved now. The hotline's last day still holds.
+        // A feedback deadline before the newly approved day is dropped. The hotline's last day still applies.
         if (entity.FeedbackBy < BeijingTime.StartOf(day))
             entity.FeedbackBy = null;
         entity.VisitCode ??= NewId.Make()[..12].ToUpperInvariant();
@@ -135,7 +135,7 @@ internal sealed class DispatchTask(
     private async Task<Refusal?> Approve(FieldTask task, UnitOfWork work)
     {
         var clues = await db.Clues.AsNoTracking().Where(c => c.TaskId == task.Id).OrderBy(c => c.RegisteredAt).Select(c => c.Number).ToListAsync(work.Cancellation);
-        // With one that the same commit brings into the task.
+        // Includes any clue that the same commit adds to the task.
         clues = [.. clues.Union(db.Clues.Local.Where(c => c.TaskId == task.Id).Select(c => c.Number))];
         var power = VisitNotice.Power(book, task.VisitOn!.Value);
         var basis = clues.Count == 0 ? $"任务安排；{power}" : $"案件线索{string.Join("、", clues)}；{power}、《中华人民共和国行政处罚法》第五十四条";
@@ -166,7 +166,7 @@ internal sealed class DispatchTask(
                 .. task.Devices.Count > 0 ? [new Field("所需装备", string.Join("、", task.Devices.Select(each => each.Name)))] : Array.Empty<Field>(),
                 .. Others(task, "协同单位和人员", Joining.Partner, task.Partners),
                 .. Others(task, "采样人员", Joining.Sampler, task.Samplers),
-                // What the house has looked up, and nobody's words: the officers speak when they accept the task.
+                // This states only what the program has checked. The officers make their own statement when they accept the task.
                 new("资格核对", "两名检查人员的执法证件在检查当日有效，均未申报与检查对象有利害关系。"),
                 new("审批意见", "同意实施检查。", $"审批人：{work.Caller.Name}\n{PaperWords.Of(work.Today)}") { SignerId = Field.Actor },
                 // 国办发〔2024〕54号 asks for the head of the agency. When somebody else dispatches, the head signs the form afterwards.
@@ -177,7 +177,7 @@ internal sealed class DispatchTask(
         );
         if (refused is not null)
             return refused;
-        // The step goes on naming the approval. On days when the notice has no series of its own, it bears the number of its approval.
+        // The history step still refers to the approval. On days when the notice has no series of its own, it takes the number of its approval.
         var approval = work.Created.OfType<Paper>().Last();
         if (!work.Caller.May(Permission.ApproveFiling))
             work.AskHeadToApprove(approval, BeijingTime.EndOf(task.VisitOn!.Value));
@@ -211,7 +211,7 @@ internal sealed class DispatchTask(
             await db.Recused(task.EnterpriseId, ct)
         );
 
-    // Pure: what the registry says of both people and who has declared an interest, in; the crew or the refusal out.
+    // Pure: builds the crew, or a refusal, from the registry's answer for both people and the declared recusals.
     internal static Outcome<IReadOnlyList<CrewMember>> Decide(Outcome<Officer> lead, Outcome<Officer> second, IReadOnlyDictionary<string, string> recused)
     {
         var faults = new Dictionary<string, string[]>();

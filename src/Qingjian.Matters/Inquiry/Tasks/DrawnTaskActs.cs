@@ -19,7 +19,7 @@ internal sealed class CallOffDrawnTask(DismissTask dismiss) : EntityAction<Field
 internal sealed class RecallDrawnTask : EntityAction<FieldTask, RecallDrawnTask.Request>
 {
     /// <param name="Crew">Ids of the inspectors who are drawn for it from now on.</param>
-    /// <param name="Line">For the time line.</param>
+    /// <param name="Line">Text of the history entry.</param>
     internal sealed record Request(IReadOnlyList<string> Crew, string Line);
 
     public override Task<Refusal?> Execute(FieldTask entity, Request request, UnitOfWork work)

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>督促: the time line tells how much of its time the step has used up.</summary>
+/// <summary>督促: the history records how much of its time limit the task's current step has used up.</summary>
 internal sealed class EscalateTask : EntityAction<FieldTask, EscalateTask.Late>
 {
     /// <param name="Percent">Mark reached: 80, 100 or 150 per cent of the time.</param>

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>The clock of tasks: tells when a step has used up 80, 100 or 150 per cent of its time.</summary>
+/// <summary>The task timer: sends a reminder when a step has used up 80, 100 or 150 per cent of its time.</summary>
 [Job("任务超时提醒")]
 internal sealed class EscalateTasks(MattersDb db, InquiryLaw law, Workflow<FieldTask> workflow) : IRecurringJob
 {

@@ -20,10 +20,10 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
     public string? DrawId { get; init; }
     public IReadOnlyList<string> DrawnCrew { get; set; } = [];
 
-    /// <summary>How it came onto the list to inspect that began it.</summary>
+    /// <summary>How the enterprise was chosen for the inspection list that started the task.</summary>
     public PickWay? Picked { get; set; }
 
-    /// <summary>The problem that it looks at again: a closed one (回头看), or an open one of its campaign (复查).</summary>
+    /// <summary>The problem that the task checks again: a closed problem (回头看), or an open problem of the task's campaign (复查).</summary>
     public string? ProblemId { get; init; }
 
     /// <summary>The campaign (专项行动) that it belongs to, and the point it looks at.</summary>
@@ -31,7 +31,7 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
     public string? PointId { get; init; }
     public long Version { get; set; }
 
-    /// <summary>It follows a clue or a problem, so it does not count as a visit of the year.</summary>
+    /// <summary>Whether the task follows up a clue or a problem, and so does not count towards the yearly cap on visits.</summary>
     public bool FollowsUp => ClueId is not null || ProblemId is not null;
 
     public required string Title { get; init; }
@@ -67,7 +67,7 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
     /// <summary>Beijing day on which it was imported from the time before this program; null for one that began here.</summary>
     public DateOnly? ImportedOn { get; init; }
 
-    /// <summary>The word in the facts of an imported check by which nobody went there.</summary>
+    /// <summary>The word in the facts of an imported check that marks it as made off site.</summary>
     public const string OffSiteWord = "非现场";
 
     // 统筹调度
@@ -105,7 +105,7 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
     public IReadOnlyList<Companion> Companions { get; set; } = [];
     public string Guests { get; set; } = "";
 
-    /// <summary>What the officers show at the door, when the enterprise first scanned it, and how it found the visit.</summary>
+    /// <summary>The code that the officers show at the door, when the enterprise first scanned it, and how the enterprise rated the visit.</summary>
     public string? VisitCode { get; set; }
     public DateTimeOffset? ScannedAt { get; set; }
     public VisitRating? Rating { get; set; }
@@ -117,7 +117,7 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
     /// <summary>The other departments that checked their own matters on the same visit (联合检查).</summary>
     public string? JointWith { get; set; }
 
-    /// <summary>The task with which it is done on one visit.</summary>
+    /// <summary>The task into which this task was merged, to be done on one visit.</summary>
     public string? MergedInto { get; set; }
 
     /// <summary>What was explained on the visit (普法), and to how many.</summary>
@@ -155,7 +155,7 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
     public DateTimeOffset? ClosedAt { get; set; }
     public int Reworks { get; set; }
 
-    // the present step's clock
+    // The clock of the present step.
     /// <summary>What the step waits for, in Chinese, e.g. 接受; null once the task has ended.</summary>
     public string? WaitsFor { get; set; }
     public DateTimeOffset StepSince { get; set; }
@@ -172,17 +172,18 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
     [FormField("办结期限")]
     public DateTimeOffset? DueAt { get; set; }
 
-    /// <summary>The nearest last instant of the hotline's orders that wait for it, and the Chinese word for that channel (<see cref="OuterLimit"/>).</summary>
+    /// <summary>The nearest deadline among the hotline orders that wait for the task, and the Chinese name of that channel
+    /// (<see cref="OuterLimit"/>).</summary>
     public DateTimeOffset? OuterDueAt { get; set; }
     public string? OuterChannel { get; set; }
 
-    /// <summary>When its officers are to have reported, so that a complaint is answered in time.</summary>
+    /// <summary>The time by which the officers must report, so that a complaint is answered in time.</summary>
     public DateTimeOffset? FeedbackBy { get; set; }
 
-    /// <summary>The end that the present step would have without those two; null where they do not shorten it.</summary>
+    /// <summary>The deadline that the present step would have without the hotline and feedback deadlines; null if they do not shorten it.</summary>
     public DateTimeOffset? UncappedDue { get; set; }
 
-    /// <summary>Escalation already told for this step: 0, 80, 100 or 150 per cent.</summary>
+    /// <summary>The highest escalation mark already notified for this step: 0, 80, 100 or 150 per cent.</summary>
     public int Escalated { get; set; }
     public int Urged { get; set; }
     public DateTimeOffset? UrgedAt { get; set; }
@@ -194,11 +195,11 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
             ? BeijingTime.InstantOf(day.ToDateTime(new TimeOnly(8, 0)))
             : StepSince;
 
-    /// <summary>It was drawn, and its present step is taken for many tasks of the draw at once.</summary>
+    /// <summary>Whether the task was drawn and its present step is handled for many tasks of the draw at once.</summary>
     public bool WaitsWithItsDraw() =>
         DrawId is not null && (State is TaskState.Triaged or TaskState.Remote || (State is TaskState.Feedback or TaskState.Verified && Found == false));
 
-    // Until its own time comes, a drawn task lies in inboxes as part of one row for the whole draw.
+    // When the task gets its own inbox row. Until then, a drawn task appears as part of one row for the whole draw.
     private DateTimeOffset? InInboxFrom() =>
         DrawId is null ? null
         : WaitsWithItsDraw() ? StepDue
@@ -232,7 +233,7 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
             Alike = TaskHeadline.Alike(this),
         };
 
-    // Who initiated it triages and checks, the unit sends two officers, these go there; nobody checks his own work.
+    // The initiating side triages and verifies, the unit dispatches two officers, and they make the visit. Nobody verifies their own work.
     private IEnumerable<InboxEntry> InboxEntries()
     {
         if (WaitsFor is null)
@@ -261,7 +262,7 @@ internal sealed class FieldTask : IStateful<TaskState>, INumbered, IShared, ITel
         };
         foreach (var entry in Companions.SelectMany(each => each.InboxEntries(this, step)))
             yield return entry;
-        // What stays undone climbs: to the head of enforcement when its time is over, to the leader at the next mark.
+        // An overdue step escalates: to the head of enforcement when its time is up, and to the leader at the next mark.
         if (Escalated >= 100)
             yield return step with
             {

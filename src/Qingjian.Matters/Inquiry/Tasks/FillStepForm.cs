@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <param name="Lines">Each question with its answer in words.</param>
 internal sealed record FilledForm(string Title, string By, DateTimeOffset At, IReadOnlyList<string> Lines);
 
-/// <summary>填写环节表单: what a bureau asks of its own before a step is taken (<c>form</c> in <c>law/task-steps</c>).</summary>
+/// <summary>填写环节表单: fills in the bureau's own form that is required before a step is taken (<c>form</c> in <c>law/task-steps</c>).</summary>
 internal sealed class FillStepForm : EntityAction<FieldTask, FillStepForm.Request>
 {
     internal sealed record Request(long Version, IReadOnlyList<FormAnswer> Answers) : IRequest;

@@ -9,7 +9,7 @@ internal static class FreeOfInterest
             ? new Dictionary<string, string>()
             : (await db.StandingRecusals(enterpriseId, ct)).GroupBy(r => r.PersonId).ToDictionary(g => g.Key, g => g.First().Row.Reason);
 
-    /// <summary>The name of a task's officer who has to keep away, and when he declared it; null for none.</summary>
+    /// <summary>The name of an officer of the task who is recused, and the time of the declaration; null if there is none.</summary>
     public static (string Name, DateTimeOffset DeclaredAt)? Against(this List<(string PersonId, Recusal Row)> standing, FieldTask task)
     {
         foreach (var (person, row) in standing)

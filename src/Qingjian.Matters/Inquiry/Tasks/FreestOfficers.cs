@@ -3,7 +3,8 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>The order in which officers are proposed for a visit, the same for a complaint and for a task.</summary>
 internal sealed class FreestOfficers(MattersDb db, IOfficers officers, IPostHolders holders)
 {
-    /// <summary>First those who write records; not whoever is to review their work; those of the county's own unit; then those with least to do.</summary>
+    /// <summary>Ranks first the officers who can write records; then those other than the caller, who is to review the work; then those of the county's own
+    /// unit; then those with the least to do.</summary>
     /// <returns>Each with the number of visits that he still has to make on the day.</returns>
     public async Task<List<(Officer Officer, int Busy)>> Rank(IReadOnlyList<Officer> free, string division, DateOnly day, CancellationToken ct)
     {
@@ -31,7 +32,8 @@ internal sealed class FreestOfficers(MattersDb db, IOfficers officers, IPostHold
         ];
     }
 
-    /// <summary>Ids of the first two who fit together; of the unit that the task was transferred to, if it has them. Empty where no two do.</summary>
+    /// <summary>Ids of the first two officers who can go together, preferring the unit that the task was transferred to. Empty if there is no such
+    /// pair.</summary>
     public async Task<IReadOnlyList<string>> Pair(
         FieldTask task,
         IReadOnlyList<Officer> free,

@@ -34,11 +34,11 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
         public CheckClass Class { get; init; }
         public bool OnSite { get; init; }
 
-        /// <summary>Null where it is not known: off the site, and of a visit that was imported.</summary>
+        /// <summary>Null if unknown: for an off-site check and for an imported visit.</summary>
         public bool? Joint { get; init; }
         public bool? Coded { get; init; }
 
-        /// <summary>It led to a penalty, or served the case of one.</summary>
+        /// <summary>Whether the check led to a penalty, or served a case that did.</summary>
         public bool Penalised { get; init; }
     }
 
@@ -105,7 +105,7 @@ internal class InspectionSet(MattersDb db, InquiryLaw law, IWorkplaces workplace
                 : task.CaseId != null ? ForCase.Key
                 : task.ClueId == Elsewhere.Id ? ByClue.Key
                 : null,
-                // The class asks only whether there is one.
+                // The check class depends only on whether each id is present.
                 CampaignId = task.CampaignId == null ? null : "",
                 ClueId = task.ClueId == null ? null : "",
                 ProblemId = task.ProblemId == null ? null : "",

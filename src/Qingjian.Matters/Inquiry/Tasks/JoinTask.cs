@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>并入: a further clue on the same matter is looked into with the task that is out already.</summary>
+/// <summary>并入: a further clue on the same matter is investigated by the task that is already under way.</summary>
 internal sealed class JoinTask : EntityAction<FieldTask, JoinTask.Further>
 {
     /// <param name="Clue">The clue.</param>

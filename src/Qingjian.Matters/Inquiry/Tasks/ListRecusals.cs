@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>The declared interests: one sees one's own, who dispatches sees all of the area.</summary>
+/// <summary>The declared interests. Users see their own; a dispatcher sees all those of the area.</summary>
 internal static class ListRecusals
 {
     internal sealed record Row(

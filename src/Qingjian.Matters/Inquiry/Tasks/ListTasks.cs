@@ -57,7 +57,7 @@ internal static class ListTasks
         public string County { get; init; } = "";
         public TaskSource Source { get; init; }
 
-        /// <summary>Channel and last day of the hotline's order that waits for it, in words.</summary>
+        /// <summary>The channel and last day of the hotline order that waits for the task, in words.</summary>
         public string? Outer { get; init; }
 
         /// <summary>What the visit found, or why the task came back; null while nothing is wrong.</summary>
@@ -116,7 +116,7 @@ internal static class ListTasks
         tasks.MapGet("/stages", Stages).Requires(Permission.ReadOwnReports).WithSummary("按阶段统计任务，条件与任务列表相同");
     }
 
-    // Whatever stage and result the list is showing.
+    // Counts the tasks by stage, ignoring the stage and result that the list is filtered by.
     private static async Task<Ok<List<TaskStages.Stage>>> Stages(
         [AsParameters] ListQuery query,
         [AsParameters] Filter filter,

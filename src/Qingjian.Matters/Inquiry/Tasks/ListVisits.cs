@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 internal static class ListVisits
 {
     /// <param name="Made">Visits that count against the cap: those that were made and those for which officers are sent.</param>
-    /// <param name="Cap">Most in a year.</param>
+    /// <param name="Cap">The maximum number of visits in a year.</param>
     /// <param name="ByClue">Visits that followed a clue or a problem and do not count.</param>
     /// <param name="LastOn">Day of the last visit that was made.</param>
     /// <param name="NextOn">Day of the next one, from today.</param>

@@ -3,14 +3,14 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>发起任务: what the house knows goes along, nothing is typed twice. The caller commits.</summary>
+/// <summary>发起任务: what the program knows is copied into the task, so nothing is typed twice. The caller commits.</summary>
 internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law, AlertsInForce alerts)
 {
-    /// <summary>To look into a clue.</summary>
+    /// <summary>Creates a task to investigate a clue.</summary>
     public Task<FieldTask> From(Clue clue, CancellationToken ct) =>
         From(clue, $"{clue.Target}：线索现场核查（{law.Sources(clue.FilingFrom).Element(clue.Element)}）", ct);
 
-    /// <summary>For a visit that two officers have made without one. It waits for their record.</summary>
+    /// <summary>Creates a task for a visit that two officers have already made without one. The task waits for their record.</summary>
     public async Task<FieldTask> Afterwards(Clue clue, string id, IReadOnlyList<CrewMember> crew, DateOnly day, CancellationToken ct)
     {
         var task = await From(clue, $"{clue.Target}：现场发现，当场检查", ct, id);
@@ -51,7 +51,8 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
     /// <param name="By">Last Beijing day of the visit.</param>
     internal sealed record Drawn(string DrawId, IReadOnlyList<string> Crew, DateOnly By);
 
-    /// <summary>To look at a source without a clue. Whoever begins it has weighed it, or a draw chose it, so it waits for officers.</summary>
+    /// <summary>Creates a task to inspect a source without a clue. The initiator has already assessed it, or a draw chose it, so it skips triage and waits for
+    /// officers.</summary>
     public async Task<FieldTask> At(SourceEnterprise source, string element, string matter, CancellationToken ct, Drawn? drawn = null)
     {
         var (number, unit) = await Begun(source.Division, ct);
@@ -82,7 +83,7 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
         };
     }
 
-    /// <summary>For what a draw chose and no file of the area stands for: a service body, or a source that has moved away.</summary>
+    /// <summary>Creates a task for a drawn target that has no file in the area: a service body, or a source that has moved away.</summary>
     public async Task<FieldTask> Unfiled(string name, string division, string matter, Drawn drawn, CancellationToken ct)
     {
         var (number, unit) = await Begun(division, ct);
@@ -110,7 +111,7 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
         };
     }
 
-    /// <summary>What a planned visit is for, where it is no daily inspection.</summary>
+    /// <summary>The purpose of a planned visit that is not a routine inspection.</summary>
     /// <param name="Word">Chinese, behind the name of the source: 回头看.</param>
     /// <param name="Matter">What is to be looked at.</param>
     internal sealed record Purpose(string Word, string Matter)
@@ -120,11 +121,11 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
         public string? PointId { get; init; }
     }
 
-    /// <summary>To look at a source for a purpose. Whoever begins it has weighed it, so it waits for officers.</summary>
+    /// <summary>Creates a task to inspect a source for a purpose. The initiator has already assessed it, so it skips triage and waits for officers.</summary>
     public Task<FieldTask> For(SourceEnterprise source, Purpose purpose, CancellationToken ct) =>
         For(source.Id, source.Name, source.Division, Raised.Place(source, null), purpose, ct);
 
-    /// <summary>The same at a place, which need not have a file.</summary>
+    /// <summary>Creates a task to inspect a place for a purpose. The place need not have a file.</summary>
     public async Task<FieldTask> For(string? enterpriseId, string name, string division, string place, Purpose purpose, CancellationToken ct)
     {
         var (number, unit) = await Begun(division, ct);
@@ -154,7 +155,7 @@ internal sealed class MakeTask(MattersDb db, IOfficers officers, InquiryLaw law,
         };
     }
 
-    /// <summary>To look again where the clue of a case led. Its officers have weighed it, so it waits for a crew.</summary>
+    /// <summary>Creates a task to inspect again the site of a case's clue. The case's officers have already assessed it, so it waits for a crew.</summary>
     public async Task<FieldTask> Again(Clue clue, string caseId, Purpose purpose, CancellationToken ct)
     {
         var task = await From(clue, $"{clue.Target}：{purpose.Word}", ct);

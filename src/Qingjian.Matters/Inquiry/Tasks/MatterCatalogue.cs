@@ -4,7 +4,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <param name="QuarterPercents">Share of a year's visits in each of the four quarters.</param>
 internal sealed record MatterCatalogue(IReadOnlyList<int> QuarterPercents, IReadOnlyList<EnforcementMatter> Matters)
 {
-    /// <summary>Where a task finds a matter that it was given under another version.</summary>
+    /// <summary>The matters of all versions of the catalogue, so that a task can find a matter that it was given under another version.</summary>
     internal IEnumerable<EnforcementMatter> OfAllVersions { get; init; } = [];
 
     /// <summary>The matters of some codes, in the order of the catalogue.</summary>
@@ -17,7 +17,7 @@ internal sealed record MatterCatalogue(IReadOnlyList<int> QuarterPercents, IRead
 
 /// <param name="Body">Who is responsible.</param>
 /// <param name="Kinds">Kinds of source that it concerns.</param>
-/// <param name="Industries">Of these only such whose industry begins so; empty for all.</param>
+/// <param name="Industries">Limits those kinds to sources whose industry code starts with one of these; empty for all.</param>
 /// <param name="Percent">Share of them that is visited in a year.</param>
 /// <param name="Form">What is asked on site.</param>
 internal sealed record EnforcementMatter(

@@ -2,7 +2,8 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>综合查一次: another task at the same enterprise is done on the same visit. Its clues, and whoever waits for it, hear what this visit found.</summary>
+/// <summary>综合查一次: another task at the same enterprise is done on the same visit. Its clues, and whoever waits for it, receive the findings of this
+/// visit.</summary>
 internal sealed class MergeTask(MattersDb db) : EntityAction<FieldTask, MergeTask.Request>
 {
     internal sealed record Request(long Version, [FormField("一并检查的任务", Hint = "填任务编号；这家企业其他待派发的任务列在页面上")] string Number) : IRequest;
@@ -35,7 +36,7 @@ internal sealed class MergeTask(MattersDb db) : EntityAction<FieldTask, MergeTas
         );
 }
 
-/// <summary>The other task ends here; the visit it joined speaks for it.</summary>
+/// <summary>Ends the merged task; the result of the visit that it joined applies to it.</summary>
 internal sealed class JoinVisit : EntityAction<FieldTask, JoinVisit.With>
 {
     internal sealed record With(FieldTask Task);

@@ -26,7 +26,7 @@ internal sealed class NoteOnTask : EntityAction<FieldTask, NoteOnTask.Request>
     }
 }
 
-/// <summary>The same of an officer of another city, who says it at the point of his campaign.</summary>
+/// <summary>Records the note of an officer from another city, who enters it at the inspection point of their campaign.</summary>
 internal sealed class NoteOfGuest : EntityAction<FieldTask, Companion>
 {
     public override Task<Refusal?> Execute(FieldTask entity, Companion request, UnitOfWork work)

@@ -2,7 +2,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>Who may be sent on a day, and who is left out although his certificate holds: for an interest, a bar, or a device.</summary>
+/// <summary>Lists the officers who may be sent on a day, and those excluded despite a valid certificate because of an interest, a bar or a device.</summary>
 internal static class OfferOfficers
 {
     /// <summary>An officer who may be sent.</summary>
@@ -26,7 +26,7 @@ internal static class OfferOfficers
 
     /// <param name="Drawn">Ids of the inspectors that a draw chose.</param>
     /// <param name="Visits">Visits of the enterprise in the year of the day; null where they do not count.</param>
-    /// <param name="Devices">What the task may need; first what somebody can work.</param>
+    /// <param name="Devices">The devices that the task may need, starting with those that somebody can operate.</param>
     /// <param name="Proposed">Ids of the two who have least to do, the leading one first. Empty where a draw chose the inspectors, or no two can go.</param>
     internal sealed record Offers(
         DateOnly On,
@@ -41,7 +41,7 @@ internal static class OfferOfficers
     public static void Map(RouteGroupBuilder tasks) =>
         tasks.MapGet("/{id}/officers", Handle).Requires(Permission.DispatchTasks).WithSummary("可以派给任务的执法人员");
 
-    // Devices are codes between commas, "none" for no device; unasked, those of the task.
+    // Devices are comma-separated codes, or "none" for no device. If they are omitted, the task's devices are used.
     private static async Task<Outcome<Offers>> Handle([ById<MattersDb>] FieldTask task, MattersDb db, IOfficers officers, VisitBudget budget, IDeviceSkills skills, FreestOfficers freest, CancellationToken ct, DateOnly? on = null, string? devices = null)
     {
         var day = on ?? db.Today;

@@ -1,6 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>Officers at the source that they inspect now, or are sent to today. This layer shows no telephone's place: tracks have a narrower door.</summary>
+/// <summary>Officers at the source that they inspect now, or are sent to today. This layer shows no phone's position: access to GPS tracks is more
+/// restricted.</summary>
 internal sealed class OfficersOnMap(MattersDb db) : IMapLayer
 {
     public string Key => "officers";

@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>The last day of the hotline whose order a task looks into: no step of the task is given time beyond it.</summary>
+/// <summary>The deadline of the hotline order that a task investigates. No step of the task is given time beyond it.</summary>
 internal static class OuterLimit
 {
     /// <summary>For example 12345热线，12月21日17:00到期; null without such a day.</summary>
@@ -14,7 +14,7 @@ internal static class OuterLimit
             ? clock.ToString("M月d日", CultureInfo.InvariantCulture)
             : clock.ToString("M月d日HH:mm", CultureInfo.InvariantCulture);
 
-    /// <summary>A clue comes into the task, and brings its day where that is the nearer one.</summary>
+    /// <summary>When a clue joins the task, the task takes over the clue's hotline deadline if that is earlier.</summary>
     public static void Heed(this FieldTask task, Clue clue)
     {
         if (clue.OuterDueAt is null || task.OuterDueAt <= clue.OuterDueAt)
@@ -23,8 +23,8 @@ internal static class OuterLimit
         task.CapStep();
     }
 
-    /// <summary>Shortens the present step to the limits, or gives it its own time back when they have moved. A limit that had passed when the step began
-    /// does not count: its officers are not late before they have the task.</summary>
+    /// <summary>Shortens the present step to the limits, or restores its own deadline when they have moved. A limit that had already passed when the step began
+    /// is ignored, because officers cannot be late before they have the task.</summary>
     public static void CapStep(this FieldTask task)
     {
         var (was, own) = (task.StepDue, task.UncappedDue ?? task.StepDue);

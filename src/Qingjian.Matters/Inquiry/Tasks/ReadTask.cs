@@ -81,11 +81,11 @@ internal static class ReadTask
         IReadOnlyList<TaskDevice> Devices
     )
     {
-        /// <summary>The last instant of the hotline's order that waits for it, and the word for that channel.</summary>
+        /// <summary>The deadline of the hotline order that waits for the task, and the name of that channel.</summary>
         public DateTimeOffset? OuterDueAt { get; init; }
         public string? OuterChannel { get; init; }
 
-        /// <summary>When its officers are to have reported for that.</summary>
+        /// <summary>The time by which the officers must report to meet the hotline deadline.</summary>
         public DateTimeOffset? FeedbackBy { get; init; }
 
         /// <summary>日常, 专项 or 个案.</summary>

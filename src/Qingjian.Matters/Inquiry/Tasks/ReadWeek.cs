@@ -1,11 +1,11 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>排班日历: who goes where in one week, how much each has on his hands, and what waits for officers.</summary>
+/// <summary>排班日历: who goes where in one week, each officer's workload, and the tasks that wait for officers.</summary>
 internal static class ReadWeek
 {
     private const int MaxWaiting = 100;
 
-    /// <param name="Open">Tasks of his that have not ended, of any week.</param>
+    /// <param name="Open">The officer's tasks that have not ended, of any week.</param>
     /// <param name="Off">Days of the week on which he cannot be sent.</param>
     /// <param name="Inspects">He holds the post of an officer. Heads and reviewers with a certificate can be sent, but are not proposed.</param>
     internal sealed record Person(string PersonId, string Name, string Unit, int Open, IReadOnlyList<DateOnly> Off, bool Inspects);
@@ -26,7 +26,7 @@ internal static class ReadWeek
     internal sealed record Hours(Entry Task, DateTimeOffset StartedAt, DateTimeOffset? EndedAt);
 
     /// <param name="Days">Monday to Sunday, Beijing days.</param>
-    /// <param name="Waiting">Those due first; <paramref name="AllWaiting"/> says how many there are.</param>
+    /// <param name="Waiting">The waiting tasks that are due first; <paramref name="AllWaiting"/> gives the total.</param>
     /// <param name="Recorded">Visits made in the week, whichever day they were planned for.</param>
     internal sealed record Week(
         IReadOnlyList<DateOnly> Days,
@@ -37,7 +37,7 @@ internal static class ReadWeek
         IReadOnlyList<Hours> Recorded
     );
 
-    // A whole task is many times as much to read.
+    // A projection of a task, because loading the whole task reads many times as much data.
     private sealed record Brief(
         string Id,
         string Target,
@@ -88,7 +88,7 @@ internal static class ReadWeek
         var fit = new Dictionary<DateOnly, IReadOnlyList<Officer>>();
         foreach (var each in days)
             fit[each] = await db.Shared($"officers of {area} on {each:O}", () => officers.Qualified(area, BeijingTime.StartOf(each), ct), ct);
-        // Officers of a county stand in the city's week too once they have a visit in it; their days off are their county's to know.
+        // A county's officers also appear in the city's week once they have a visit in it; their days off are left to their county.
         var people = fit
             .Values.SelectMany(some => some)
             .Select(officer => (officer.PersonId, officer.Name, Unit: officer.OrganisationName, Own: true))

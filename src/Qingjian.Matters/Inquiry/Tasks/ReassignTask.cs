@@ -23,7 +23,7 @@ internal sealed class ReassignTask(DispatchTask dispatch, CrewFitness fitness, T
         var (before, day) = (string.Join("、", entity.Crew.Select(member => member.Name)), entity.VisitOn);
         if ((fitness.Need(entity, request.Devices) ?? await dispatch.Send(entity, request.Lead, request.Second, request.VisitOn, null, work)) is { } why)
             return why;
-        // The state stays, so nothing else gives the new crew, or the new day, its own time to accept.
+        // The state does not change, so the clock is restarted here to give the new crew, or the new day, its own time to accept.
         if (entity.State == TaskState.Dispatched)
             clock.Start(entity, work.Now);
         work.WithReason(request.Reason)

@@ -5,7 +5,7 @@ internal static class RecordWriters
 {
     public const string Lacking = "没有“执法人员”岗位，不能制作笔录";
 
-    /// <summary>Ids of those who have posts, and none that may inspect. Whoever has no account yet is not among them.</summary>
+    /// <summary>Ids of the people who have posts but none that may inspect. People without an account are not included.</summary>
     public static async Task<HashSet<string>> UnableToWriteRecords(this IPostHolders holders, CancellationToken ct) =>
         [.. (await holders.Holding(Permission.ReadPeople, ct)).Keys.Except((await holders.Holding(Permission.Inspect, ct)).Keys)];
 }

@@ -2,8 +2,8 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>Tells the dispatchers of a visit that cannot begin, because one of its officers has declared an interest since he was sent. The page of a draw
-/// names those of its own tasks.</summary>
+/// <summary>Notifies dispatchers of a visit that cannot begin because one of its officers has declared an interest since being dispatched. For drawn tasks, the
+/// page of the draw shows this instead.</summary>
 internal sealed class RecusalInbox(MattersDb db) : IInboxSource
 {
     private const string Kind = "回避";

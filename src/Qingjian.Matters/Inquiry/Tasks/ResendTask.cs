@@ -1,9 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>
-/// 重新派发 after a correction of what was approved. Where a head makes or approves the correction, that is the new approval of the visit, and its
-/// officers accept it anew. Otherwise the task waits for him again.
-/// </summary>
+/// <summary>重新派发 after a correction of an approved visit. If a head makes or approves the correction, that is the new approval of the visit, and its officers
+/// accept it again. Otherwise the task waits for a head again.</summary>
 internal sealed class ResendTask(MattersDb db, IOfficers officers, DispatchTask dispatch, TaskClock clock) : EntityAction<FieldTask, ResendTask.Visit>
 {
     /// <param name="Lead">主办人.</param>

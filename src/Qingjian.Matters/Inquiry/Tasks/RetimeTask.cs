@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>重算期限: a step that was stored with too early a deadline gets the right one, and is no longer escalated for the wrong one.</summary>
+/// <summary>重算期限: a step that was stored with too early a deadline gets the right deadline, and the escalation caused by the wrong one is reset.</summary>
 internal sealed class RetimeTask(TaskClock clock) : EntityAction<FieldTask, EmptyRequest>
 {
     public override Task<Refusal?> Execute(FieldTask entity, EmptyRequest request, UnitOfWork work)

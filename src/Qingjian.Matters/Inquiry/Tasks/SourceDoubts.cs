@@ -1,11 +1,11 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>Something in the data of a source that does not add up, and that no visit has answered.</summary>
+/// <summary>An inconsistency in the data of a source that no visit has yet resolved.</summary>
 /// <param name="Title">What it is, in a few words.</param>
 /// <param name="Path">Its page.</param>
 internal sealed record SourceDoubt(string Title, string Text, string Path);
 
-/// <summary>Knows doubts of one kind. Those of the kind that was registered first are shown first.</summary>
+/// <summary>Provides doubts of one kind. Doubts are shown in the order in which their providers were registered.</summary>
 internal interface ISourceDoubts
 {
     Task<IReadOnlyList<SourceDoubt>> Of(string enterpriseId, CancellationToken ct);

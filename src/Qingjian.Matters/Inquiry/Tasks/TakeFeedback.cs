@@ -2,14 +2,14 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>What else moves when a visit is over: lists of problems, points of campaigns.</summary>
+/// <summary>Updates other entities when a visit is over, such as problem lists and campaign points.</summary>
 internal interface IAfterVisit
 {
-    /// <summary>Does its part within the same commit, or says why not.</summary>
+    /// <summary>Makes its updates within the same commit, or returns a refusal.</summary>
     Task<Refusal?> After(FieldTask task, Visit visit, UnitOfWork work);
 }
 
-/// <summary>反馈: the sealed record brings the findings. What a visit without a clue finds becomes one, so that a case can follow.</summary>
+/// <summary>反馈: the sealed record supplies the findings. If a visit without a clue finds a violation, a clue is created so that a case can follow.</summary>
 internal sealed class TakeFeedback(MattersDb db, EnterClue entry, IEnumerable<IAfterVisit> after) : EntityAction<FieldTask, Visit>
 {
     public override async Task<Refusal?> Execute(FieldTask entity, Visit request, UnitOfWork work)
@@ -19,7 +19,7 @@ internal sealed class TakeFeedback(MattersDb db, EnterClue entry, IEnumerable<IA
             return why;
         if (request.Found && entity.ClueId is null && !await db.Clues.AnyAsync(clue => clue.TaskId == entity.Id, work.Cancellation))
             await Raise(entity, request, work);
-        // What was done on the same visit hears the same.
+        // Tasks merged into this visit receive the same findings.
         var together = await db.Tasks.Where(task => task.MergedInto == entity.Id).ToListAsync(work.Cancellation);
         foreach (var task in together.Prepend(entity))
         foreach (var follower in after)

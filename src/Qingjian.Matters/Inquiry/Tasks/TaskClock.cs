@@ -17,16 +17,16 @@ internal sealed class TaskClock(InquiryLaw law, Rulebook? book = null)
         task.StepRoles = step?.Roles ?? [];
         task.StepForm = step?.Form is [_, ..] questions ? new(step.State, $"{step.WaitsFor}表", "", [], [.. questions.Select(each => each.Under(""))]) : null;
         var due = limits.Due(task.State, task.Priority, task.Alert, task.CountsFrom());
-        // Findings are reviewed at a desk. Outside an alert that time does not end on a day of rest, but at the same hour of the next working day.
+        // Findings are reviewed in the office. Outside an alert that time limit does not end on a day of rest, but at the same hour of the next working day.
         if (task is { State: TaskState.Feedback or TaskState.Verified, Alert: false } && due is { } end && book is not null)
         {
             var day = BeijingTime.DayOf(end);
             due = end.AddDays(book.Calendar.WorkdaysAfter(day.AddDays(-1), 1).Day.DayNumber - day.DayNumber);
         }
-        // A draw gives a quarter's visits at once: each is sent out when its turn comes.
+        // A draw creates a quarter's visits at once; each is dispatched when its turn comes.
         if (task is { DrawId: not null, State: TaskState.Triaged, DueAt: { } quarter })
             due = quarter;
-        // Its off-site checks and the review of its visits without findings are done many at a time, up to the day of publication.
+        // A draw's off-site checks, and the reviews of its visits without findings, are done in batches up to the day of publication.
         if (task.WaitsWithItsDraw() && task.DueAt > due)
             due = task.DueAt;
         // A step never outlasts the whole task's own limit, as long as that limit is still ahead.

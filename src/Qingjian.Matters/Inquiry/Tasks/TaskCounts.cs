@@ -1,7 +1,7 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>Counts tasks by state and result. Each officer knows of other planned visits, so his counts are his own. But nearly all tasks are closed, and
-/// those of an area are the same for everybody there: their counts are shared and kept.</summary>
+/// <summary>Counts tasks by state and result. Each officer can see different planned visits, so the counts differ by user. But nearly all tasks are closed, and
+/// the closed tasks of an area are the same for everybody there, so their counts are shared and cached.</summary>
 internal static class TaskCounts
 {
     private static readonly TaskState[] Others = [.. Enum.GetValues<TaskState>().Where(state => state != TaskState.Closed)];

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>How a task stands in inbox and workbench.</summary>
+/// <summary>How a task is shown in the inbox and the workbench.</summary>
 internal static class TaskHeadline
 {
     /// <summary>What is wrong: before the visit what is suspected, afterwards what was found.</summary>
@@ -24,7 +24,8 @@ internal static class TaskHeadline
         : task.ClueId is not null ? "线索"
         : "日常";
 
-    /// <summary>Tasks that wait for the same act for the same reason. What was found, and what follows a clue, is looked at singly.</summary>
+    /// <summary>A key shared by tasks that wait for the same action for the same reason. Tasks with findings, and tasks that follow a clue, are handled
+    /// singly.</summary>
     public static string? Alike(FieldTask task) =>
         task switch
         {

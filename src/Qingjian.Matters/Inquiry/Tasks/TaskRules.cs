@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>What a task has to meet when it is planned, triaged, dispatched or corrected, and who takes its steps.</summary>
+/// <summary>The rules that a task must meet when it is planned, triaged, dispatched or corrected, and who may take its steps.</summary>
 internal sealed class TaskRules(MattersDb db, ISources sources, IListings listings, InquiryLaw law)
 {
     public static readonly Rule<(FieldTask Task, UnitOfWork Work)> OfCrew = new("not-of-crew", "由任务的承办人办理", "", it => it.Task.NotOfCrew(it.Work.Caller));

@@ -18,7 +18,7 @@ internal static class TaskStages
     /// <param name="Late">Those whose present step is overdue.</param>
     /// <param name="Found">Those whose visit found something.</param>
     /// <param name="Clean">Those whose visit found nothing.</param>
-    /// <param name="Since">Since when the one that waits longest waits.</param>
+    /// <param name="Since">When the longest-waiting task began to wait.</param>
     /// <param name="LastVisit">The latest day for which a visit is planned.</param>
     internal sealed record Stage(
         string Key,
@@ -79,7 +79,7 @@ internal enum TaskSource
     Other,
 }
 
-/// <summary>What its visit came to.</summary>
+/// <summary>The result of a task's visit.</summary>
 internal enum TaskResult
 {
     [Label("未发现问题")]

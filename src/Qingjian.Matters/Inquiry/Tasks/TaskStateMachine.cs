@@ -51,7 +51,7 @@ internal enum TaskState
     Closed,
 }
 
-/// <summary>The life of a task.</summary>
+/// <summary>The state machine of a task.</summary>
 internal static class TaskStateMachine
 {
     /// <summary>States in which nothing more happens.</summary>
@@ -62,7 +62,7 @@ internal static class TaskStateMachine
 
     private static readonly TaskState[] Running = [.. Enum.GetValues<TaskState>().Except(Ended)];
 
-    /// <summary>Its acts. Another unit starts again at dispatch; once somebody has been on site, the task stays with those who went.</summary>
+    /// <summary>The actions on a task. Another unit starts again at dispatch; once somebody has been on site, the task stays with those who went.</summary>
     public static readonly StateMachine<FieldTask, TaskState> Table = new StateMachine<FieldTask, TaskState>("task", "任务")
         .Entering<TaskClock>((clock, task, now) => clock.Start(task, now))
         .UserAction<TriageTask, TriageTask.Request>("triage", "研判", Permission.TriageClues, From(Initiated).To(Triaged))

@@ -13,10 +13,10 @@ internal sealed record TaskSteps(
     /// <summary>Hours before the arrival was registered at which the record of the visit may begin.</summary>
     public int BegunBeforeArrivalHours { get; init; } = 12;
 
-    /// <summary>Hours from the end of an exceeding hour within which a task is to be out.</summary>
+    /// <summary>The hours after the end of an exceeding hour within which a task must be started.</summary>
     public decimal AlarmToTaskHours { get; init; } = 24;
 
-    /// <summary>Days in which another authority is to say that it has a clue, and what came of it; null for no clock.</summary>
+    /// <summary>The days within which another authority must confirm receipt of a clue, and report the result; null for no deadline.</summary>
     public int? TransferReceiptDays { get; init; }
     public int? TransferOutcomeDays { get; init; }
 
@@ -45,6 +45,6 @@ internal sealed record TaskSteps(
 /// <param name="State">The state, e.g. dispatched.</param>
 /// <param name="WaitsFor">What it waits for, in Chinese.</param>
 /// <param name="Hours">Hours of a task of normal priority.</param>
-/// <param name="Roles">Of the roles that hold the duty, those that take the step; null for all.</param>
+/// <param name="Roles">Of the roles that hold the permission, those that take the step; null for all.</param>
 /// <param name="Form">What is filled in before it is taken; null for nothing.</param>
 internal sealed record TaskStepLimit(string State, string WaitsFor, decimal Hours, IReadOnlyList<Role>? Roles = null, IReadOnlyList<LawQuestion>? Form = null);

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>Tasks that have not ended on the map.</summary>
+/// <summary>Shows on the map the tasks that have not ended.</summary>
 internal sealed class TasksOnMap(MattersDb db) : IMapLayer
 {
     public string Key => "tasks";

@@ -32,7 +32,7 @@ internal sealed class TransferTask(IOfficers officers, TaskClock clock) : Entity
             return why;
         (entity.OrganisationId, entity.OrganisationName) = (unit.Id, unit.ShortName);
         (entity.Crew, entity.LeadPersonId, entity.SecondPersonId, entity.VisitOn) = ([], null, null, null);
-        // The state stays, so nothing else gives the other unit its own time to dispatch.
+        // The state does not change, so the clock is restarted here to give the other unit its own time to dispatch.
         if (entity.State == TaskState.Triaged)
             clock.Start(entity, work.Now);
         work.AddHistory($"任务转办至{unit.ShortName}");

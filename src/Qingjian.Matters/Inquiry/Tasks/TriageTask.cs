@@ -6,7 +6,7 @@ internal sealed class TriageTask(TaskRules rules) : EntityAction<FieldTask, Tria
     /// <param name="Version">Version the page was shown.</param>
     /// <param name="Priority">normal, urgent or critical; the latter shorten the steps.</param>
     /// <param name="Alert">战时: heavy-pollution alert.</param>
-    /// <param name="DueOn">Last Beijing day for the whole task; null for none beside the steps'.</param>
+    /// <param name="DueOn">Last Beijing day for the whole task; null if only the steps have deadlines.</param>
     /// <param name="Instruction">What to look at.</param>
     internal sealed record Request(long Version, TaskPriority Priority, bool Alert, DateOnly? DueOn, string? Instruction) : IRequest;
 

@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>督办: the task stands in the box of that name of whoever has it.</summary>
+/// <summary>督办: the task appears in the 督办 box of whoever is handling it.</summary>
 internal sealed class UrgeTask : EntityAction<FieldTask, ReasonRequest>
 {
     public override Task<Refusal?> Execute(FieldTask entity, ReasonRequest request, UnitOfWork work)

@@ -1,8 +1,8 @@
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>An act with a remark that may be left out.</summary>
+/// <summary>The request of an action with an optional remark.</summary>
 /// <param name="Version">Version the page was shown.</param>
-/// <param name="Remark">Kept on the time line.</param>
+/// <param name="Remark">Stored in the history.</param>
 internal sealed record Remarked(long Version, string? Remark) : IRequest;
 
 /// <summary>核验通过 by the side that initiated, never by the officers who went.</summary>

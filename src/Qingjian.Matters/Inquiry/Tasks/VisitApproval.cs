@@ -2,11 +2,11 @@ using Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>The head's signature on the approval form of a visit. Where the agency has no official seal here he may give it with a pen, so the visit does
-/// not wait for it.</summary>
+/// <summary>The head's signature on the approval form of a visit. If the agency has no official seal in this program, the head may sign on paper, so the visit
+/// does not wait for the signature.</summary>
 internal sealed class VisitApproval(MattersDb db, IPostHolders holders, IOfficers officers)
 {
-    /// <summary>They look at who has declined, and at who has declined or has to be waited for.</summary>
+    /// <summary>The first rule checks who has declined; the second checks who has declined or must still sign.</summary>
     public static readonly Rule<(string Declined, string Missing)>[] Rules =
     [
         new("visit-unapproved", "负责人没有拒绝批准检查", "", it => UserInput.Optional(it.Declined)),

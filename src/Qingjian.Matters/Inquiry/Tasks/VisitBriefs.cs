@@ -5,7 +5,7 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <summary>What the head of the agency reads before he signs a 行政检查审批表: why officers are to go, and how often the firm was visited.</summary>
 internal sealed class VisitBriefs(MattersDb db, VisitBudget budget) : IPaperBriefs
 {
-    /// <summary>A routine visit so few days after one that found nothing is pointed out. No law sets the number.</summary>
+    /// <summary>A routine visit within this many days of a visit that found nothing is pointed out. No law sets the number.</summary>
     private const int RepeatedWithinDays = 30;
     private const int PastMonths = 12;
 
@@ -57,7 +57,7 @@ internal sealed class VisitBriefs(MattersDb db, VisitBudget budget) : IPaperBrie
             };
     }
 
-    // The latest first.
+    // Lists the recent visits to the enterprise, the latest first.
     private async Task<List<(DateOnly On, bool Found)>> Earlier(FieldTask task, CancellationToken ct)
     {
         if (task.EnterpriseId is not { } firm)

@@ -7,23 +7,23 @@ namespace Qingjian.Matters.Inquiry.Tasks;
 /// <param name="Other">For others.</param>
 internal sealed record VisitCaps(int KeyUnit, int Other);
 
-/// <summary>涉企检查频次 (国办发〔2024〕54号): visits of an enterprise in a year against its cap. Those that follow a
-/// clue or a problem neither count nor are held back.</summary>
+/// <summary>涉企检查频次 (国办发〔2024〕54号): compares an enterprise's visits in a year with its cap. Visits that follow a clue or a problem are neither counted nor
+/// blocked.</summary>
 internal sealed class VisitBudget(MattersDb db, ISources sources, InquiryLaw law)
 {
     /// <summary>States in which officers are sent, or were.</summary>
     private static readonly TaskState[] Sent = [Dispatched, TaskState.Accepted, OnSite, Feedback, Verified, Rework, Closed];
 
     /// <param name="Made">Visits of the year, other than the one asked about.</param>
-    /// <param name="Cap">Most in a year.</param>
+    /// <param name="Cap">The maximum number of visits in a year.</param>
     internal sealed record Visits(int Made, int Cap);
 
-    /// <summary>The visits of the enterprise that a task leads to, in the year of a Beijing day; null when the task does not count.</summary>
+    /// <summary>Counts the visits to a task's enterprise in the year of a Beijing day; null if the task does not count towards the cap.</summary>
     public async Task<Visits?> Of(FieldTask task, DateOnly day, CancellationToken ct)
     {
         if (task.FollowsUp || task.EnterpriseId is not { } firm)
             return null;
-        // Whoever made them: the cap is the enterprise's.
+        // Visits count whoever made them, because the cap belongs to the enterprise.
         var made = await In(db.Tasks.IgnoreQueryFilters(), day.Year)
             .CountAsync(each => each.EnterpriseId == firm && each.ClueId == null && each.ProblemId == null && each.Id != task.Id, ct);
         return new(made, CapOf(await sources.IsKeyUnit(firm, ct), day));
@@ -54,7 +54,8 @@ internal sealed class VisitBudget(MattersDb db, ISources sources, InquiryLaw law
     public static IQueryable<FieldTask> Out(IQueryable<FieldTask> tasks) =>
         tasks.AsNoTracking().Where(task => Sent.Contains(task.State) && task.VisitOn != null);
 
-    /// <summary>Why officers cannot be sent on a Beijing day; null when they can. A visit that counts in that year already may change its officers.</summary>
+    /// <summary>Returns why officers cannot be sent on a Beijing day; null if they can. A visit that already counts in that year may change its
+    /// officers.</summary>
     public async Task<Refusal?> Refuse(FieldTask task, DateOnly day, CancellationToken ct)
     {
         if (task.ExtraApprovedBy is not null || (Sent.Contains(task.State) && task.VisitOn?.Year == day.Year))

@@ -38,7 +38,7 @@ internal static class VisitCode
         open.MapPost("/{code}/rate", Rate).Open().AtMost(60, "操作得太频繁，请过一会儿再试。").WithSummary("企业评价一次入企检查");
     }
 
-    // Only who goes there shows it.
+    // Only the officers who make the visit may show the code.
     private static async Task<Outcome<FileContentHttpResult>> Code(string id, MattersDb db, PublicSite site, CancellationToken ct)
     {
         if (await db.Tasks.AsNoTracking().SingleOrDefaultAsync(task => task.Id == id, ct) is not { VisitCode: { } code } task)

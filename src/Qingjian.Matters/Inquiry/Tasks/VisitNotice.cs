@@ -2,10 +2,10 @@ using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Matters.Inquiry.Tasks;
 
-/// <summary>行政检查通知书 (DOC03), handed over at the gate. It says nothing of the clue: that could tell who informed.</summary>
+/// <summary>行政检查通知书 (DOC03), handed over at the gate. It does not mention the clue, because that could reveal the informant.</summary>
 internal static class VisitNotice
 {
-    /// <summary>The power to inspect on a Beijing day.</summary>
+    /// <summary>The legal basis of the power to inspect on a Beijing day.</summary>
     public static string Power(Rulebook book, DateOnly day) =>
         book.Causes(day).All.Any(cause => cause.Regime == "code" && cause.ValidFrom <= day)
             ? "《中华人民共和国生态环境法典》第五十一条"
@@ -28,7 +28,7 @@ internal static class VisitNotice
             head.Sign,
         ];
 
-    // By the element alone, which tells nothing of a clue.
+    // The topics depend only on the element, so they reveal nothing about a clue.
     private static string[] Checked(string element) =>
         [
             "环境影响评价、竣工验收和排污许可手续",

@@ -59,7 +59,7 @@ internal static class ReportThirdPartyFinding
     }
 }
 
-/// <summary>更正 by the third party. The clue is told of it, and the bureau decides what follows.</summary>
+/// <summary>更正 by the third party. The correction is noted on the clue, and the bureau decides what follows.</summary>
 internal sealed class AmendThirdPartyFinding : EntityAction<ThirdPartyFinding, AmendThirdPartyFinding.Request>
 {
     internal sealed record Request(
@@ -87,7 +87,7 @@ internal sealed class AmendThirdPartyFinding : EntityAction<ThirdPartyFinding, A
     }
 }
 
-/// <summary>撤回 by the third party. It cannot end the clue: the firm that it reported might ask it to.</summary>
+/// <summary>撤回 by the third party. This does not end the clue, because the reported firm might have asked for the withdrawal.</summary>
 internal sealed class WithdrawThirdPartyFinding : EntityAction<ThirdPartyFinding, ReasonRequest>
 {
     public override Task<Refusal?> Execute(ThirdPartyFinding entity, ReasonRequest request, UnitOfWork work)

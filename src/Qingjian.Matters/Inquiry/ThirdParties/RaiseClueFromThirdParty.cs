@@ -2,12 +2,12 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Matters.Inquiry.ThirdParties;
 
-/// <summary>A third party entered a finding, or said more of one.</summary>
-/// <param name="Further">What it said later; null for the finding itself.</param>
+/// <summary>A third party entered a finding, or added to one later.</summary>
+/// <param name="Further">What the third party added later; null for the finding itself.</param>
 [StoredName("ThirdPartyReported")]
 internal sealed record ThirdPartyReported(string FindingId, string? Further, string? Reason);
 
-/// <summary>Enters the clue in the name of the house, so that the third party has no hand in it and no sight of it.</summary>
+/// <summary>Enters the clue as the system user, so that the third party takes no part in the clue and cannot see it.</summary>
 [StoredName("RaiseClueFromThirdParty", Title = "第三方上报的问题登记为线索")]
 internal sealed class RaiseClueFromThirdParty(MattersDb db, ISources sources, EnterClue entry, Workflow<ThirdPartyFinding> findings, Workflow<Clue> clues)
     : IHandle<ThirdPartyReported>
@@ -19,7 +19,7 @@ internal sealed class RaiseClueFromThirdParty(MattersDb db, ISources sources, En
             await Raise(finding, ct);
         if (message.Further is not { } said || await db.Clues.FirstOrDefaultAsync(each => each.Id == finding.ClueId, ct) is not { } clue)
             return;
-        // Whoever has yet to review the clue reads it with the matter.
+        // If the clue still awaits review, the addition is appended to its content so that the reviewer reads it.
         if (clue.State is ClueState.Registered or ClueState.Verified)
             clue.Content += $"\n{finding.BodyName}{said}。";
         await clues.Commit(clue, clues.BeginChange(clue, "third-party", finding.BodyName + said, ct).WithReason(message.Reason));

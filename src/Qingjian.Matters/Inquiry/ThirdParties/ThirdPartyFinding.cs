@@ -45,7 +45,7 @@ internal sealed class ThirdPartyFinding : IStateful<ThirdPartyFindingState>
     public required string ReportedBy { get; init; }
     public DateTimeOffset ReportedAt { get; init; }
 
-    /// <summary>Null for the moment until the clue is entered.</summary>
+    /// <summary>Null only until the clue has been entered.</summary>
     public string? ClueId { get; set; }
     public ThirdPartyFindingState State { get; set; }
     public long Version { get; set; }

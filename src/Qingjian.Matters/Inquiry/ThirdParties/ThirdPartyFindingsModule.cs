@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Clues;
 
 namespace Qingjian.Matters.Inquiry.ThirdParties;
 
-/// <summary>What became of a finding, as far as a third party is told. That officers are about to go is not among it.</summary>
+/// <summary>The outcome of a finding, as far as a third party is told. It never reveals that officers are about to visit.</summary>
 internal enum FindingFate
 {
     [Label("办理中", Tone.Accent)]

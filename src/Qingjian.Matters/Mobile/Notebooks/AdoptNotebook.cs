@@ -3,10 +3,8 @@ using Qingjian.Matters.Inquiry.Tasks;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>
-/// 采用入卷: whoever dispatches takes a visit that the task did not expect any more. Where the task can still hear of it, it does; else the record stands
-/// beside it. What the law asks of a record is not decided away.
-/// </summary>
+/// <summary>采用入卷: a dispatcher accepts a visit that the task no longer expected. If the task can still take the visit, it is updated; otherwise the record is
+/// stored beside it. The legal requirements on a record cannot be overridden.</summary>
 internal sealed class AdoptNotebook(MattersDb db, FileNotebook filing, ArriveByPhone arriving) : EntityAction<Notebook, ReasonRequest>
 {
     public override async Task<Refusal?> Guard(Notebook entity, UnitOfWork work) => entity.Writes ? FileNotebook.Unsigned(await Noted.Of(db, entity, work.Cancellation)) : null;

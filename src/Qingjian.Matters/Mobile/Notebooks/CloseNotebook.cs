@@ -2,7 +2,7 @@ using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>现场结束: the officers are free for the next visit while the files of this one are on their way.</summary>
+/// <summary>现场结束: the officers are free for the next visit while the files of this visit are still being uploaded.</summary>
 internal sealed class CloseNotebook(MattersDb db, Intake intake) : EntityAction<Notebook, CloseNotebook.Closing>
 {
     internal sealed record Closing;
@@ -14,7 +14,8 @@ internal sealed class CloseNotebook(MattersDb db, Intake intake) : EntityAction<
         if (await intake.RecordOf(entity, work.Cancellation) is { OnPhone: true } record)
             record.EndedAt = noted.Sheet?.EndedAt ?? work.Now;
         work.AddHistory($"现场结束，共 {entity.Count} 条记录").AttachDigest(entity.Head);
-        // Whoever only carries the notebook cannot discard the record: that waits until it is whole, and then for a person.
+        // A user who only uploads someone else's notebook cannot discard the record. Discarding then waits until the notebook is complete, and for a person to
+        // decide.
         return noted.Abandoned is null || !work.Caller.Is(entity.PersonId) ? null : await Discard(noted, work);
     }
 

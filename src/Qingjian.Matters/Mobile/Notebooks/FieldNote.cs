@@ -4,8 +4,8 @@ using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>One thing done on site. Of its kinds one is set; the first and the last note may say two things.</summary>
-/// <param name="N">Its place in the notebook, from 1. This is the order; clocks are evidence.</param>
+/// <summary>One thing done on site. Exactly one of the kind properties is set, except that the first and the last note may set two.</summary>
+/// <param name="N">The position in the notebook, from 1. This defines the order; the clocks are only evidence.</param>
 /// <param name="Prev">SHA-256 of the text of the note before; for the first, the id of the notebook.</param>
 /// <param name="At">The phone's best knowledge of the true time.</param>
 /// <param name="Fix">Where the phone was; null when it could not say.</param>
@@ -13,7 +13,7 @@ internal sealed record FieldNote(int N, string Prev, DateTimeOffset At, FieldNot
 {
     public Arriving? Arrival { get; init; }
 
-    /// <summary>In a notebook without a task: what was come upon, as it stands now. Place and party are written as in any record.</summary>
+    /// <summary>In a notebook without a task: the current description of what was discovered. Place and party are written as in any record.</summary>
     public Seen? Sighted { get; init; }
 
     /// <summary>Fields of the record's content with their new values.</summary>
@@ -23,7 +23,7 @@ internal sealed record FieldNote(int N, string Prev, DateTimeOffset At, FieldNot
     public Captioned? Caption { get; init; }
     public Identified? Colleague { get; init; }
 
-    /// <summary>The code by which the second phone told its last note.</summary>
+    /// <summary>The code with which the second phone reported its last note.</summary>
     public string? Tally { get; init; }
 
     /// <summary>Text of the <see cref="SignedSheet"/> that was read to its end.</summary>
@@ -54,10 +54,10 @@ internal sealed record FieldNote(int N, string Prev, DateTimeOffset At, FieldNot
     internal sealed record Seen(string Division, string? EnterpriseId, string Element, string Matter, string? SecondId, string Urgency, bool ByGridWorker);
 
     /// <param name="Size">Bytes.</param>
-    /// <param name="Sha256">Of the whole file, taken before it was stored.</param>
+    /// <param name="Sha256">The digest of the whole file, computed before it was stored.</param>
     /// <param name="ItemId">Its question.</param>
     /// <param name="MadeAt">When the phone says that the file was made, by its own clock.</param>
-    /// <param name="Whole">False for the beginning of one whose storing was cut off.</param>
+    /// <param name="Whole">False if storing the file was cut off and only its beginning exists.</param>
     internal sealed record Taken(
         string FileId,
         Carrier Medium,
@@ -70,7 +70,7 @@ internal sealed record FieldNote(int N, string Prev, DateTimeOffset At, FieldNot
         bool Whole
     );
 
-    /// <param name="Left">It is not to stand in the record; it stays in the notebook.</param>
+    /// <param name="Left">Whether the exhibit is left out of the record; it stays in the notebook.</param>
     internal sealed record Captioned(string FileId, string Subject, string Proves, string Place, bool Left);
 
     /// <summary>The second officer is here: by the code of his phone, or by a photo of both showing their cards.</summary>
@@ -93,7 +93,7 @@ internal sealed record FieldNote(int N, string Prev, DateTimeOffset At, FieldNot
         string? Code
     );
 
-    /// <summary>Null for a text that this program cannot read; it is kept all the same.</summary>
+    /// <summary>Parses a note; null for a text that this program cannot read, which is still stored.</summary>
     public static FieldNote? Of(string text)
     {
         try

@@ -3,7 +3,7 @@ using Qingjian.Matters.Mobile.Sightings;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>入卷: a notebook that is here whole becomes the sealed record, after the server has checked the steps of the law again.</summary>
+/// <summary>入卷: a notebook that has arrived in full becomes the sealed record, after the server has checked the legally required steps again.</summary>
 internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook closing, TakeSighting sightings, IPostHolders holders)
     : EntityAction<Notebook, FileNotebook.Whole>
 {
@@ -76,7 +76,7 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
         : sheet.Exhibits.Any(each => noted.Files.GetValueOrDefault(each.FileId)?.Sha256 != each.Sha256) ? "笔录所列的证据与手机传来的不一致。"
         : null;
 
-    // 处罚法 art 42 and 43, 办法30 art 23: beside what every record has to show.
+    // Checks the steps required by 处罚法 art 42 and 43 and 办法30 art 23, in addition to the checks on every record.
     private async Task<string?> Skipped(Noted noted, SignedSheet sheet, CancellationToken ct)
     {
         var second = noted.Book.Sent.Crew.First(member => member.PersonId != noted.Book.PersonId);
@@ -93,7 +93,7 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
             : null;
     }
 
-    // Null for one that does not hold; the seal then says whose is missing.
+    // Returns null for an invalid signature; sealing then reports whose signature is missing.
     private async Task<Signature?> SignatureOf(Noted noted, FieldNote note, CancellationToken ct)
     {
         var signed = note.Signed!;
@@ -127,7 +127,7 @@ internal sealed class FileNotebook(MattersDb db, Intake intake, CloseNotebook cl
         return noted.Files.GetValueOrDefault(signed.FileId ?? "")?.StoredId is { } picture ? signature with { FileId = picture } : null;
     }
 
-    // The picture lies on the second phone; where that has not sent it yet, the code stands alone.
+    // The signature's picture is stored on the second phone. If that phone has not sent it yet, the code is used alone.
     private async Task<string?> Drawn(PhoneCode code, CancellationToken ct)
     {
         if (

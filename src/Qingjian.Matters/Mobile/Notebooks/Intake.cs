@@ -5,13 +5,14 @@ using Qingjian.Matters.Mobile.Sightings;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>What every call of a phone begins and ends with: the notebook that the caller may add to, its key, and how it stands.</summary>
+/// <summary>The shared first and last steps of every call from a phone: finding the notebook that the caller may add to, unwrapping its key, and reporting its
+/// status.</summary>
 internal sealed class Intake(MattersDb db, InstallationKeys keys, ArriveByPhone arriving, Workflow<FieldTask> tasks, TakeSighting sightings)
 {
-    /// <param name="Have">Notes that are here; the phone goes on with the next.</param>
-    /// <param name="Confirmed">Files that are here whole: SHA-256 by id.</param>
+    /// <param name="Have">The number of notes received; the phone continues with the next.</param>
+    /// <param name="Confirmed">The files received in full: SHA-256 by id.</param>
     /// <param name="Record">Number of its record; null while it has none.</param>
-    /// <param name="Obstacle">Why it will not become one by itself.</param>
+    /// <param name="Obstacle">Why the notebook will not become a record automatically.</param>
     internal sealed record Standing(
         NotebookState State,
         int Have,
@@ -25,7 +26,7 @@ internal sealed class Intake(MattersDb db, InstallationKeys keys, ArriveByPhone 
     /// <param name="Clue">Number of its clue; null while it has none that the caller may read.</param>
     internal sealed record Reported(string Id, SightingState State, bool Withdrawn, string? RefusedFor, string? ClueId, string? Clue);
 
-    /// <summary>Its own officer sends it; whoever dispatches may bring it in from an export.</summary>
+    /// <summary>A notebook is sent by its own officer; a dispatcher may also import it from an export.</summary>
     public static bool MayCarry(Caller caller, string personId) => caller.Is(personId) || caller.May(Permission.DispatchTasks);
 
     public async Task<Notebook?> Find(string id, CancellationToken ct) =>
@@ -35,15 +36,15 @@ internal sealed class Intake(MattersDb db, InstallationKeys keys, ArriveByPhone 
             ? found
             : null;
 
-    // A notebook that began to arrive while his account was joined to the wrong person names that person.
+    // A notebook that began to arrive while the caller's account was joined to the wrong person names that person, so the phone's owner is checked too.
     private async Task<bool> IsOwnPhone(string id, CancellationToken ct) =>
         db.Caller.Is(await db.Set<Phone>().Where(phone => phone.Id == id).Select(phone => phone.PersonId).FirstOrDefaultAsync(ct));
 
     public async Task<AesGcm> KeyOf(Notebook book, CancellationToken ct) =>
         new((await keys.Get(ct)).Unwrap(Convert.FromBase64String(book.WrappedKey))!, PhoneSeal.Tag);
 
-    /// <summary>Begins the record of a notebook that writes one and has none yet. Asked at each call: what stood in the way may have gone.</summary>
-    /// <returns>What stands in the way.</returns>
+    /// <summary>Begins the record of a notebook that writes a record and has none yet. Tried at each call, because an earlier obstacle may have gone.</summary>
+    /// <returns>The obstacle, if any.</returns>
     public async Task<Refusal?> Arrive(Notebook book, CancellationToken ct, bool ended = false)
     {
         if (!book.Writes || book is { CompleteAt: not null, State: not NotebookState.Unapproved })

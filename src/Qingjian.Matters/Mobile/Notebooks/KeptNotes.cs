@@ -2,7 +2,7 @@ using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>Each note of a phone has the text that was entered.</summary>
+/// <summary>Checks that each note from a phone has the text that was entered in the evidence log.</summary>
 internal sealed class KeptNotes(MattersDb db) : IKeptEvidence
 {
     public Task Check(RowCheck check, CancellationToken ct) =>

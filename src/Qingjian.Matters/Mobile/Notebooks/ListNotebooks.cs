@@ -37,7 +37,7 @@ internal static class ListNotebooks
         ["obstacle"] = new("未入卷的原因", 34),
     };
 
-    // Numbers of people stand in it unmasked: for those who carry the matter on.
+    // The notes contain unmasked personal numbers, so only those who handle the matter may read them.
     public static void Map(RouteGroupBuilder books) => books.MapGet("/{id}/notes", Read).Requires(Permission.HandleTasks).WithSummary("现场记录的全部内容");
 
     private static async Task<Outcome<Contents>> Read([ById<MattersDb>] Notebook found, MattersDb db, Intake intake, CancellationToken ct)
@@ -45,7 +45,7 @@ internal static class ListNotebooks
         var (noted, record) = (await Noted.Of(db, found, ct), await intake.RecordOf(found, ct));
         var brief = noted.Notes.Select(note => note with { Arrival = note.Arrival is null ? null : new(null), Read = note.Read is null ? null : "" });
         var sighting = await db.Set<Sighting>().AsNoTracking().FirstOrDefaultAsync(each => each.NotebookId == found.Id, ct);
-        // The words of a report may tell of an informant. They are read in its clue, which hides him.
+        // The text of a report may reveal an informant. It is read in its clue instead, where the informant is hidden.
         if (found.IsSighting() && sighting?.SecondId is null)
             brief = brief.Where(note => note.Sighted is null && note.Write is null);
         return new Contents(record?.Id, record?.Number, noted.Sheet, [.. brief], sighting?.Id);

@@ -16,7 +16,7 @@ internal enum NotebookState
     [Label("已入卷", Tone.Good)]
     Filed,
 
-    /// <summary>All of it is here, and it does not fit the task as that stands now.</summary>
+    /// <summary>Fully received, but it does not fit the task's current state.</summary>
     [Label("待处理", Tone.Near)]
     Parked,
 
@@ -26,7 +26,7 @@ internal enum NotebookState
     [Label("已转电脑续写", Tone.Paused)]
     TakenOver,
 
-    /// <summary>All of it is here, and no head has approved the inspection, which was made without a task.</summary>
+    /// <summary>Fully received, but no head has approved the inspection, which was made without a task.</summary>
     [Label("留存，检查未经批准", Tone.Blue)]
     Unapproved,
 
@@ -50,23 +50,23 @@ internal sealed class Notebook : IStateful<NotebookState>
     public required string PersonId { get; init; }
     public required string PersonName { get; init; }
 
-    /// <summary>It writes the record; else it goes along beside the one that does.</summary>
+    /// <summary>Whether this notebook writes the record; otherwise it accompanies the notebook that does.</summary>
     public bool Writes { get; init; }
     public required FieldOrder Sent { get; set; }
 
-    /// <summary>Its AES key, wrapped for the house, base64.</summary>
+    /// <summary>The notebook's AES key, wrapped for the installation, base64.</summary>
     public required string WrappedKey { get; init; }
     public DateTimeOffset FirstHeardAt { get; init; }
     public DateTimeOffset HeardAt { get; set; }
 
-    /// <summary>Notes that are here, without a gap, and the SHA-256 of the last.</summary>
+    /// <summary>The number of notes received without a gap, and the SHA-256 of the last.</summary>
     public int Count { get; set; }
     public required string Head { get; set; }
 
-    /// <summary>The phone said that these notes are all.</summary>
+    /// <summary>The phone has confirmed that there are no further notes.</summary>
     public bool Closed { get; set; }
 
-    /// <summary>When the last of its notes and files was here: the time of the receipt.</summary>
+    /// <summary>When the last of its notes and files arrived: the time of the receipt.</summary>
     public DateTimeOffset? CompleteAt { get; set; }
 
     /// <summary>Why it is not part of a record.</summary>
@@ -80,7 +80,7 @@ internal sealed class Notebook : IStateful<NotebookState>
     /// <summary>Whether it was begun without a task (现场发现).</summary>
     public bool IsSighting() => TaskId == TaskIdAfter(Id);
 
-    /// <summary>What it tells was done by its officer, whoever takes it in.</summary>
+    /// <summary>The notebook's officer, to whom its actions are attributed whoever imports it.</summary>
     public OriginalActor Writer() => new(PersonId, PersonName, "执法人员");
 
     public InboxSummary DescribeForInbox() =>
@@ -116,7 +116,7 @@ internal sealed class NotebookNote
     public string? CarriedBy { get; init; }
 }
 
-/// <summary>A file that a note announced, or the remnant of one that none could announce any more.</summary>
+/// <summary>A file that a note announced, or the remnant of a file that no note could announce any more.</summary>
 [TamperEvident("notebook", nameof(NotebookId))]
 internal sealed class NotebookFile : IVersioned, IHoldsFiles
 {
@@ -126,7 +126,7 @@ internal sealed class NotebookFile : IVersioned, IHoldsFiles
     /// <summary>Made by the phone.</summary>
     public required string FileId { get; init; }
 
-    /// <summary>As the phone took it. Of a remnant as the house took it, and empty until then.</summary>
+    /// <summary>The hash as the phone computed it. For a remnant, as the server computed it, and empty until then.</summary>
     public required string Sha256 { get; set; }
     public int Parts { get; init; }
     public Remnant? Remnant { get; init; }
@@ -134,10 +134,10 @@ internal sealed class NotebookFile : IVersioned, IHoldsFiles
     /// <summary>The stored original; null until all parts are here and have that hash.</summary>
     public string? StoredId { get; set; }
 
-    /// <summary>The copy of a photo that bears time and place.</summary>
+    /// <summary>The copy of a photo that is marked with time and place.</summary>
     public string? ShownId { get; set; }
 
-    /// <summary>Why it does not open. It is kept all the same.</summary>
+    /// <summary>Why the file cannot be opened. It is stored anyway.</summary>
     public string? Fault { get; set; }
     public DateTimeOffset? ReceivedAt { get; set; }
     public long Version { get; set; }

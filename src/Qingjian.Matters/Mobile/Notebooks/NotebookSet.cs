@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>What phones have handed in and a record has taken, by the day on which the last of it was here.</summary>
+/// <summary>The notebooks that phones submitted and that were filed, by the day on which their last part arrived.</summary>
 internal sealed class NotebookSet(MattersDb db) : IStoredDataset
 {
     private sealed record Row(string Title, string Path, string Division, DateOnly? Day, bool Writes) : CountedRow(Title, Path, Division, Day);

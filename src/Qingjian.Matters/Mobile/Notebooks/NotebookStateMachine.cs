@@ -3,7 +3,7 @@ using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>The life of a notebook. Notes and files that arrive are no acts: <see cref="TakeNotes"/>, <see cref="TakeFile"/>.</summary>
+/// <summary>The state machine of a notebook. Receiving notes and files is not an action: <see cref="TakeNotes"/>, <see cref="TakeFile"/>.</summary>
 internal static class NotebookStateMachine
 {
     public static readonly StateMachine<Notebook, NotebookState> Table = new StateMachine<Notebook, NotebookState>("notebook", "现场记录")

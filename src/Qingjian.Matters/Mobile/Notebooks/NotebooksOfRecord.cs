@@ -3,7 +3,7 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>With a record go all notes and files of the phones that were on its visit, also those that it does not list.</summary>
+/// <summary>A record's bundle includes all notes and files of the phones that were on its visit, even those that the record does not list.</summary>
 internal sealed class NotebooksOfRecord(MattersDb db, ReadProgress progress) : IBesideRecord
 {
     public async Task<RecordAnnex> Of(Inspection record, CancellationToken ct)

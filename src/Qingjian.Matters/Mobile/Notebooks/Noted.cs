@@ -4,7 +4,7 @@ using Qingjian.Matters.Inquiry.Inspections;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>What a notebook says, once its notes are read from the first to the last.</summary>
+/// <summary>The content of a notebook, obtained by reading its notes from first to last.</summary>
 internal sealed class Noted
 {
     public Noted(Notebook book, IReadOnlyList<NotebookNote> rows, IReadOnlyList<NotebookFile> files)
@@ -19,10 +19,10 @@ internal sealed class Noted
     public IReadOnlyList<NotebookNote> Rows { get; }
     public IReadOnlyDictionary<string, NotebookFile> Files { get; }
 
-    /// <summary>Those that can be read.</summary>
+    /// <summary>The notes that can be parsed.</summary>
     public IReadOnlyList<FieldNote> Notes { get; }
 
-    /// <summary>What was last read to its end.</summary>
+    /// <summary>The last sheet that was read to its end.</summary>
     public SignedSheet? Sheet { get; }
     public string? SheetText { get; }
 
@@ -33,7 +33,7 @@ internal sealed class Noted
     /// <summary>Why the officer gave the visit up; null when he did not.</summary>
     public string? Abandoned => Notes is [.., { Abandoned: { Length: > 0 } reason }] ? reason : null;
 
-    /// <summary>The checklist that the house handed out; null where there was none, or the phone brings back another.</summary>
+    /// <summary>The checklist that the server handed out; null where there was none, or the phone brings back another.</summary>
     public FormDefinition? Form =>
         Arrival?.Arrival!.Form is { } text && RecordText.Digest(text) == Book.Sent.FormSha256
             ? Readable(() => JsonSerializer.Deserialize<FormDefinition>(text, SignedSheet.Reading))
@@ -77,7 +77,7 @@ internal sealed class Noted
     public ArriveByPhone.Arrival? AsArrival() =>
         Arrival is { } first ? new(Book.Id, first.At, Book.Sent.Crew, Book.Sent.VisitOn, Form is { } form ? (form, Book.Sent.ChecklistSha256!) : null) : null;
 
-    /// <summary>Those of some exhibits that are photos or films and have arrived, as a record keeps them, in the same order.</summary>
+    /// <summary>Converts the listed exhibits that are photos or films and have arrived into the record's photos, in the same order.</summary>
     public List<InspectionPhoto> Photos(Inspection record, IEnumerable<SignedSheet.Exhibit> listed, DateTimeOffset now) =>
         [
             .. listed

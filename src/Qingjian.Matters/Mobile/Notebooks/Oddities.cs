@@ -1,6 +1,7 @@
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>What is odd about the time and place of a note. It is marked and never dropped: a browser cannot tell a false place, a reader can.</summary>
+/// <summary>Finds anomalies in the time and place of a note. The note is marked but never dropped, because a browser cannot detect a false position, while a
+/// reader can.</summary>
 internal static class Oddities
 {
     /// <param name="before">The last note before it that had a place.</param>
@@ -14,7 +15,7 @@ internal static class Oddities
             yield return $"手机的时钟{(offset > 0 ? "慢" : "快")} {Math.Abs((double)offset) / 60_000:0} 分钟，已按服务器校正";
         if (note.At - receivedAt > slack)
             yield return "记录的时间晚于服务器收到它的时间";
-        // A film is made for minutes before it is stored.
+        // Only photos are checked, because a film is recorded for minutes before it is stored.
         if (note.Exhibit is { Medium: Carrier.Photo } photo && note.Clock.Device - photo.MadeAt > slack * 10)
             yield return $"文件是 {BeijingTime.ClockOf(photo.MadeAt):yyyy-MM-dd HH:mm} 生成的，不是当场拍摄";
         if (note.Exhibit is { Whole: false })

@@ -5,16 +5,17 @@ using Qingjian.Matters.Mobile.Sightings;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>A phone names a notebook and hears how much of it is here. Every sending begins so; the first time it also begins the notebook.</summary>
+/// <summary>A phone names a notebook and learns how much of it has arrived. Every upload begins with this call; the first call also creates the
+/// notebook.</summary>
 internal static class OpenNotebook
 {
     private const string Found = "found:";
 
     private sealed record Purpose(FieldOrder Order, string Division, string Target);
 
-    /// <param name="Order">From the pack, with the house's signature. Without a task: the id of the notebook that writes, and as its seal the same behind
-    /// <c>found:</c>.</param>
-    /// <param name="Key">The notebook's AES-256 key, wrapped for the house, base64.</param>
+    /// <param name="Order">From the pack, with the installation's signature. Without a task: the id of the notebook that writes, and as its seal that id
+    /// prefixed with <c>found:</c>.</param>
+    /// <param name="Key">The notebook's AES-256 key, wrapped for the installation, base64.</param>
     /// <param name="Signature">The phone's, on id, writes, the order's seal and key, joined by line feeds.</param>
     internal sealed record Cover(string PhoneId, bool Writes, string Order, string OrderSeal, string Key, string Signature);
 
@@ -75,7 +76,7 @@ internal static class OpenNotebook
         return await intake.Of(book, null, ct);
     }
 
-    // The house signed that he was sent there, wherever the task has gone since.
+    // The installation's signature proves that the officer was sent there, wherever the task has gone since.
     private static async Task<Purpose?> Sent(Cover cover, string owner, InstallationKeys.Pair installation, MattersDb db, CancellationToken ct) =>
         db.Caller.May(Permission.HandleTasks)
         && installation.Signed(cover.Order, cover.OrderSeal)

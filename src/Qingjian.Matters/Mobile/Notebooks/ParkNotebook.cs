@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>未能入卷: the notebook is whole and gets its receipt; a person decides what becomes of it.</summary>
+/// <summary>未能入卷: the notebook is complete and gets its receipt; a person decides what becomes of it.</summary>
 internal sealed class ParkNotebook(MattersDb db, Intake intake) : EntityAction<Notebook, ParkNotebook.Unfit>
 {
     internal sealed record Unfit(string Reason) : IHasReason;

@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Datasets;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>Organisations with officers, and whether one of these has handed in a notebook in the days that are asked.</summary>
+/// <summary>The organisations that have officers, and whether any of their officers submitted a notebook in the requested days.</summary>
 internal sealed class PhoneUseSet(MattersDb db, IPersonnel personnel, IOfficerRoll roll) : IDataset
 {
     private sealed record Row(string Title, string Path, string Division, bool Used) : CountedRow(Title, Path, Division, null);

@@ -16,7 +16,7 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
     );
 
     /// <param name="Findings">Questions answered with 否, and what was seen.</param>
-    /// <param name="Uncovered">Notes of a second phone that the signed record did not take in.</param>
+    /// <param name="Uncovered">The number of notes from a second phone that the signed record does not include.</param>
     internal sealed record Book(
         string Id,
         string PersonName,
@@ -227,7 +227,7 @@ internal sealed class ReadProgress(MattersDb db, ISources sources, IOfficers off
         ];
     }
 
-    // Both stand; neither clock decides.
+    // Where two officers' answers differ, both are kept; the time of the answers does not decide between them.
     private static IEnumerable<Difference> Differences(List<Noted> all) =>
         from noted in all
         from each in noted.Form?.Asked(noted.Answers) ?? []

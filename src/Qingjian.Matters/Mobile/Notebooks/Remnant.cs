@@ -7,7 +7,7 @@ namespace Qingjian.Matters.Mobile.Notebooks;
 /// <param name="MadeAt">When the phone says that the file was made, by its own clock.</param>
 internal sealed record Remnant(Carrier Medium, string Name, string? ItemId, DateTimeOffset MadeAt)
 {
-    /// <summary>Null for a text that is none.</summary>
+    /// <summary>Parses a remnant; null if the text is not a valid remnant.</summary>
     public static Remnant? Of(string text)
     {
         try

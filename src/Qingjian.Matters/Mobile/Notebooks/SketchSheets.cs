@@ -3,7 +3,7 @@ using Qingjian.Matters.Samples;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>现场勘查示意图: a drawing from the phone, whose digest stands in the signed text, as a sheet behind its record.</summary>
+/// <summary>现场勘查示意图: a drawing from the phone, whose digest appears in the signed text, as a sheet after its record.</summary>
 internal sealed class SketchSheets(MattersDb db, FileStore files) : IRecordSketches
 {
     /// <summary>The phone notes a sketch as the exhibit of this question.</summary>

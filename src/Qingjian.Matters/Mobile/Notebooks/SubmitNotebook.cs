@@ -4,18 +4,20 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>A phone says that its notes are all. It asks again until every file is here and it has the receipt, which is the same each time.</summary>
+/// <summary>A phone confirms that it has sent all its notes. It repeats the call until every file has arrived and it has the receipt, which is the same each
+/// time.</summary>
 internal static class SubmitNotebook
 {
-    /// <param name="Last">SHA-256 of its last note: through the chain, of all notes and all files.</param>
+    /// <param name="Last">SHA-256 of the last note, which through the chain covers all notes and all files.</param>
     internal sealed record Request(int Notes, string Last);
 
     /// <param name="Missing">Ids of files that are not here yet.</param>
-    /// <param name="Receipt">Null while something is missing, and for the moment that the log takes.</param>
+    /// <param name="Receipt">Null while something is missing, and briefly until the evidence log has the entry.</param>
     internal sealed record Answer(Intake.Standing Standing, IReadOnlyList<string> Missing, Receipt? Receipt);
 
     /// <param name="LogIndex">Place of the last note in the evidence log.</param>
-    /// <param name="Signature">The house's, on <c>qingjian-receipt</c>, notebook, last, index and the time in Unix milliseconds, joined by line feeds.</param>
+    /// <param name="Signature">The installation's signature on <c>qingjian-receipt</c>, notebook, last, index and the time in Unix milliseconds, joined by line
+    /// feeds.</param>
     internal sealed record Receipt(string NotebookId, string Last, long LogIndex, DateTimeOffset At, string Signature);
 
     public static void Map(RouteGroupBuilder books) => books.MapPut("/{id}/submission", Handle).Requires(Permission.RegisterClues).WithSummary("手机提交现场记录");
@@ -41,7 +43,7 @@ internal static class SubmitNotebook
                     $"手机上有 {request.Notes} 条记录（末条 {request.Last}），服务器上是 {book.Count} 条（末条 {book.Head}）。请先传完再提交。"
                 )
                 .WithStatus(StatusCodes.Status409Conflict);
-        // The receipt is for the chain of notes, in which a remnant has no place.
+        // The receipt covers the chain of notes, and a remnant is not part of that chain.
         var missing = await db.Set<NotebookFile>()
             .Where(file => file.NotebookId == id && file.StoredId == null && file.Remnant == null)
             .Select(file => file.FileId)

@@ -2,7 +2,8 @@ using Qingjian.Matters.Mobile.Phones;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>Takes a file that a note announced, part by part and in any order, and confirms it when the whole has the hash that the phone took.</summary>
+/// <summary>Receives a file that a note announced, part by part and in any order, and confirms it when the whole file has the hash that the phone
+/// computed.</summary>
 internal static class TakeFile
 {
     /// <summary>Bytes of a part before it is sealed.</summary>
@@ -48,7 +49,7 @@ internal static class TakeFile
         return null;
     }
 
-    // Asked before the first part and after the last. It runs to its end when the line is cut: a film is not read a second time for that.
+    // Called before the first part and after the last. It runs to completion even if the connection drops, so that a film need not be read a second time.
     [Signals("notebooks")]
     private static async Task<Outcome<Progress>> Join(string id, string file, MattersDb db, Intake intake, FileParts parts, FileStore store, MarkedCopies copies)
     {

@@ -3,13 +3,13 @@ using Qingjian.Matters.Mobile.Phones;
 
 namespace Qingjian.Matters.Mobile.Notebooks;
 
-/// <summary>Takes notes of a phone in their order, each into the evidence log. Sending twice is harmless.</summary>
+/// <summary>Receives a phone's notes in order and enters each in the evidence log. Sending a note twice is harmless.</summary>
 internal static class TakeNotes
 {
     private const int MaxAtOnce = 200,
         MaxNotes = 20_000;
 
-    /// <summary>Of one file.</summary>
+    /// <summary>The maximum number of parts of one file.</summary>
     public const int MaxParts = 50_000;
 
     /// <param name="Sealed">The note's JSON, sealed for the place <c>notebook:n</c>.</param>
@@ -21,10 +21,10 @@ internal static class TakeNotes
     {
         Taken,
 
-        /// <summary>The same is here already.</summary>
+        /// <summary>An identical note has already been received.</summary>
         Have,
 
-        /// <summary>One before it is missing: to be sent again after that one.</summary>
+        /// <summary>An earlier note is missing; this note must be sent again after it.</summary>
         Held,
         Refused,
     }

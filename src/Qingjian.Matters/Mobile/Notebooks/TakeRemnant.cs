@@ -9,8 +9,8 @@ internal static class TakeRemnant
     private const int MaxFiles = 20_000,
         LongestAbout = 4096;
 
-    /// <param name="About">What the phone knew of it before its first byte, sealed for the place <c>notebook:file:about</c>.</param>
-    /// <param name="Parts">Those that were stored.</param>
+    /// <param name="About">What the phone knew of the file before storing its first byte, sealed for the place <c>notebook:file:about</c>.</param>
+    /// <param name="Parts">The number of parts that were stored.</param>
     internal sealed record Request(byte[] About, int Parts);
 
     public static void Map(RouteGroupBuilder books) =>

@@ -5,12 +5,12 @@ using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Matters.Mobile.Packs;
 
-/// <summary>What the house knows that is worth a look at a source: what is to be mended, what was found last time, who complains near by.</summary>
+/// <summary>What the program knows that is worth a look at a source: what is to be rectified, what was found last time, who complains near by.</summary>
 internal sealed class LookHere(MattersDb db, IPublicFigures figures, IEntries entries, SourceDoubts doubts, FieldLaw law)
 {
     private const int Days = 7;
 
-    /// <param name="Over">Those of the last seven days on which the house found a mean above its limit, be it of an hour or of the day.</param>
+    /// <param name="Over">The days, among the last seven, on which the program found an hourly or daily mean above its limit.</param>
     internal sealed record Sights(
         IReadOnlyList<PublicDay> Over,
         IReadOnlyList<ToMend> Problems,
@@ -30,7 +30,7 @@ internal sealed class LookHere(MattersDb db, IPublicFigures figures, IEntries en
 
     internal sealed record LastVisit(string Number, DateTimeOffset At, bool Found, string Violation, string Measures);
 
-    /// <summary>Kind and direction alone: the informant's words and place could tell the enterprise who he is.</summary>
+    /// <summary>Only the kind and direction are given, because the informant's words and place could identify them to the enterprise.</summary>
     /// <param name="Where">E.g. 东南方向 1 公里内; null where the complaint names the enterprise and no place.</param>
     internal sealed record Grievance(DateTimeOffset At, string Kind, string? Where);
 

@@ -5,7 +5,7 @@ using Qingjian.Matters.Mobile.Phones;
 
 namespace Qingjian.Matters.Mobile.Packs;
 
-/// <summary>All that an officer's phone needs to do his open tasks without a network.</summary>
+/// <summary>Builds everything that an officer's phone needs to carry out the officer's open tasks offline.</summary>
 internal sealed class PreparePack(
     MattersDb db,
     ISources sources,
@@ -24,14 +24,14 @@ internal sealed class PreparePack(
 {
     private const int MaxTasks = 1000;
 
-    // More than a week's work; the rest come with their data once they move up.
+    // This is more than a week's work; later tasks get their data once they move up the list.
     private const int WithData = 30;
 
     /// <param name="PublicAddress">Where papers are checked; ends without a slash.</param>
-    /// <param name="RecordTitle">Name of DOC04 today.</param>
-    /// <param name="Cards">Everybody of the area whose certificate holds today.</param>
+    /// <param name="RecordTitle">Today's name of DOC04.</param>
+    /// <param name="Cards">Everybody in the area whose certificate is valid today.</param>
     /// <param name="Forms">Checklists as JSON text, by its SHA-256.</param>
-    /// <param name="More">Open tasks beyond the thousand that are here.</param>
+    /// <param name="More">The number of open tasks beyond the thousand in the pack.</param>
     internal sealed record Pack(
         DateTimeOffset MadeAt,
         string PersonId,
@@ -45,17 +45,17 @@ internal sealed class PreparePack(
     );
 
     /// <param name="Until">Last Beijing day of the certificate.</param>
-    /// <param name="Lapsed">His post training is overdue; he has a card only to finish the tasks that are out.</param>
+    /// <param name="Lapsed">The officer's post training is overdue; the card serves only to finish tasks that are already dispatched.</param>
     internal sealed record Card(string PersonId, string Name, string Certificate, string Unit, DateOnly Until, bool Lapsed);
 
-    /// <param name="Order">A <see cref="FieldOrder"/> as JSON, and the house's signature on it.</param>
+    /// <param name="Order">A <see cref="FieldOrder"/> as JSON, and the installation's signature on it.</param>
     /// <param name="Form">Key of its checklist in the pack; null when it has none.</param>
-    /// <param name="Known">What the record need not ask.</param>
+    /// <param name="Known">The prefilled content, which the record need not ask for.</param>
     /// <param name="Record">Number of the record that is open already.</param>
     /// <param name="Door">Address that the enterprise scans.</param>
     /// <param name="Look">Null for tasks far down the list.</param>
     /// <param name="Cause">Null for a task without a clue.</param>
-    /// <param name="Outer">Channel and last day of the hotline's order that waits for it, in words.</param>
+    /// <param name="Outer">The channel and last day of the hotline order that waits for the task, in words.</param>
     /// <param name="Recused">Name of an officer who has declared an interest since he was sent; null for none.</param>
     internal sealed record Job(
         string Id,
@@ -87,12 +87,12 @@ internal sealed class PreparePack(
         string? Recused
     )
     {
-        /// <summary>Whose signature its approval form lacks, as a sentence. Tasks far down the list do not say.</summary>
+        /// <summary>Whose signature the task's approval form lacks, as a sentence. Not filled in for tasks far down the list.</summary>
         public string? Unsigned { get; init; }
     }
 
     /// <summary>Why officers are sent, whatever the plant's own data say.</summary>
-    /// <param name="Pictures">Ids of those that came with an off-site finding.</param>
+    /// <param name="Pictures">Ids of the pictures that came with an off-site finding.</param>
     internal sealed record Cause(string Words, IReadOnlyList<string> Pictures);
 
     internal sealed record Clock(DateTimeOffset Now);
@@ -122,7 +122,7 @@ internal sealed class PreparePack(
         var tasks = await mine.OrderBy(task => task.VisitOn).ThenBy(task => task.StepDue).ThenBy(task => task.Id).Take(MaxTasks).ToListAsync(ct);
         var ids = tasks.ConvertAll(task => task.Id);
         var firms = await sources.Enterprises([.. tasks.Select(task => task.EnterpriseId).OfType<string>().Distinct()], ct);
-        // A patch has a place and no file. The place of a complaint may be the home of its informant.
+        // A cross-checked patch has a position but no enterprise file. A complaint's position is not used, because it may be the informant's home.
         var patches = (
             await db
                 .Clues.Where(clue => clue.SourceSubcode == Clue.CrossChecked && ids.Contains(clue.TaskId!))
@@ -203,7 +203,7 @@ internal sealed class PreparePack(
         );
     }
 
-    // The party may see the phone, so what an informant wrote makes no headline.
+    // The party may see the phone, so an informant's words are never used as the headline.
     private async Task<Cause> CauseOf(Clue? response, CancellationToken ct) =>
         response is null
             ? new("有线索要核查", [])
@@ -212,7 +212,7 @@ internal sealed class PreparePack(
                 [.. (await files.Find(response.FileIds, ct)).Where(file => file.Type is "image/png" or "image/jpeg" or "image/webp").Select(file => file.Id)]
             );
 
-    // Whoever is away today is not among the qualified, and may be on a crew tomorrow.
+    // An officer who is away today is not in the qualified list but may be on a crew tomorrow, so crew members are added.
     private async Task<List<Card>> Cards(List<FieldTask> tasks, CancellationToken ct)
     {
         var all = (await officers.Qualified(db.Caller.DivisionCode, db.Now, ct)).ToDictionary(officer => officer.PersonId);

@@ -14,12 +14,12 @@ internal sealed class SiteData(ISources sources, ISourceRules rules, IStations s
     /// <param name="From">Beginning of the first hour.</param>
     internal sealed record Outfall(string Id, string Name, decimal? ReferenceOxygen, DateTimeOffset From, IReadOnlyList<Curve> Factors);
 
-    /// <param name="Bound">The limit that a value read on site is held against; null where there is none in the unit of the factor.</param>
+    /// <param name="Bound">The limit that a value read on site is compared with; null if there is none in the unit of the factor.</param>
     /// <param name="Hours">Means as the logger sent them, converted where it converts; null for an hour without a value flagged normal.</param>
     internal sealed record Curve(string Code, string Name, string Unit, Bound? Bound, IReadOnlyList<decimal?> Hours);
 
-    /// <param name="Period">What mean it is for, in Chinese.</param>
-    /// <param name="ByHour">It binds single hours, so that the curve can be held against it.</param>
+    /// <param name="Period">The averaging period of the limit, in Chinese.</param>
+    /// <param name="ByHour">Whether the limit applies to single hours, so that the curve can be compared with it.</param>
     internal sealed record Bound(decimal? Lower, decimal Upper, string Period, bool ByHour, string Source);
 
     /// <param name="At">When the logger took it.</param>

@@ -6,8 +6,8 @@ internal static class EnrolPhone
     /// <param name="PublicKey">ECDSA P-256, SubjectPublicKeyInfo in base64.</param>
     internal sealed record Request([FormField("手机名称", MaxLength = 60)] string Name, [FormField("公钥", MaxLength = 200)] string PublicKey);
 
-    /// <param name="SealingKey">With it the phone wraps the key of each notebook for the house.</param>
-    /// <param name="ReceiptKey">With it the phone checks receipts.</param>
+    /// <param name="SealingKey">With this key the phone wraps the key of each notebook for the installation.</param>
+    /// <param name="ReceiptKey">With this key the phone verifies receipts.</param>
     internal sealed record Enrolled(string Id, string PersonId, string PersonName, string SealingKey, string ReceiptKey);
 
     public static void Map(RouteGroupBuilder phones) => phones.MapPost("/", Handle).Requires(Permission.RegisterClues).WithSummary("登记执法手机");

@@ -2,7 +2,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Matters.Mobile.Phones;
 
-/// <summary>The keys of the house towards its phones: PKCS #8, sealed.</summary>
+/// <summary>The keys that the installation uses with its phones: PKCS #8, sealed.</summary>
 internal sealed class FieldKey
 {
     public required string Id { get; init; }
@@ -14,10 +14,8 @@ internal sealed class FieldKey
     public required string Signing { get; init; }
 }
 
-/// <summary>
-/// Two RSA keys, made when the first phone comes and never changed. With one the house opens whatever a phone sealed, also when nobody can unlock that
-/// phone; with the other it signs orders and receipts. Its signatures are the same for the same text, so a receipt need not be stored.
-/// </summary>
+/// <summary>Two RSA keys, made when the first phone comes and never changed. With one the installation decrypts whatever a phone sealed, also when nobody can
+/// unlock that phone; with the other it signs orders and receipts. The same text always gets the same signature, so a receipt need not be stored.</summary>
 internal sealed class InstallationKeys(IServiceScopeFactory scopes, SecretBox box)
 {
     private const string Only = "house";
@@ -50,7 +48,7 @@ internal sealed class InstallationKeys(IServiceScopeFactory scopes, SecretBox bo
         }
         catch (DbUpdateException)
         {
-            // Another process was first; its keys count.
+            // Another process created the keys first, so its keys are used.
             await db.DiscardChanges();
         }
         return await db.Set<FieldKey>().SingleAsync(ct);
@@ -77,7 +75,7 @@ internal sealed class InstallationKeys(IServiceScopeFactory scopes, SecretBox bo
         public string ForSealing { get; } = Convert.ToBase64String(opening.ExportSubjectPublicKeyInfo());
         public string ForChecking { get; } = Convert.ToBase64String(signing.ExportSubjectPublicKeyInfo());
 
-        /// <summary>A key that a phone wrapped with RSA-OAEP and SHA-256; null when it was not wrapped for this house.</summary>
+        /// <summary>A key that a phone wrapped with RSA-OAEP and SHA-256; null when it was not wrapped for this installation.</summary>
         public byte[]? Unwrap(byte[] wrapped)
         {
             try

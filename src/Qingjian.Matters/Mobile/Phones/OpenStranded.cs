@@ -1,14 +1,14 @@
 namespace Qingjian.Matters.Mobile.Phones;
 
-/// <summary>Opens for its officer what waited to be sent when his phone's key was lost, so that the phone can send it the usual way. The house keeps none
-/// of it, never hands the key out, and opens nothing else with it: each value is bound to its name on the shelf.</summary>
+/// <summary>Decrypts for an officer the data that waited to be sent when his phone's key was lost, so that the phone can send them the usual way. The server
+/// stores none of them, never hands the key out, and decrypts nothing else with it: each value is bound to its name in the phone's storage.</summary>
 internal static class OpenStranded
 {
     private const int KeyBytes = 32;
     private static readonly string[] Waiting = ["site.outbox", "site.running", "handovers"];
 
-    /// <param name="Key">The lost key followed by the id of the phone, wrapped for the house.</param>
-    /// <param name="Name">Of the value on the shelf.</param>
+    /// <param name="Key">The lost key followed by the id of the phone, wrapped for the installation.</param>
+    /// <param name="Name">The name of the value in the phone's storage.</param>
     internal sealed record Request(byte[] Key, string Name, byte[] Sealed);
 
     /// <param name="Text">The value as the phone wrote it.</param>

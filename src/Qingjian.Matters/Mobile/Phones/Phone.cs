@@ -31,13 +31,13 @@ internal sealed class Phone : IStateful<PhoneState>
     public PhoneState State { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Who enrolled it, or the person to whom his account has since been joined.</summary>
+    /// <summary>The person who enrolled the phone, or the person to whom that account has since been joined.</summary>
     public async Task<(string PersonId, string Name)> Owner(IPostHolders holders, CancellationToken ct) =>
         (await holders.Joined(ct)).GetValueOrDefault(PersonId, (PersonId, PersonName));
 
     public InboxSummary DescribeForInbox() => new("phone", "执法手机", $"{PersonName}的{Name}", PersonName, State.InChinese(), $"/phones/{Id}");
 
-    /// <summary>Whether it made this signature (r and s, base64) over the text in UTF-8.</summary>
+    /// <summary>Whether this phone made the signature (r and s, base64) over the text in UTF-8.</summary>
     public bool Signed(string text, string signature)
     {
         Span<byte> bytes = stackalloc byte[64];
@@ -45,7 +45,7 @@ internal sealed class Phone : IStateful<PhoneState>
         return Convert.TryFromBase64String(signature, bytes, out _) && key.VerifyData(Encoding.UTF8.GetBytes(text), bytes, HashAlgorithmName.SHA256);
     }
 
-    /// <summary>Null for what is no such key.</summary>
+    /// <summary>Imports a public key; null if the text is not a valid key of this kind.</summary>
     public static ECDsa? KeyOf(string publicKey)
     {
         var key = ECDsa.Create();

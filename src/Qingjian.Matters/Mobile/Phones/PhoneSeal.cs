@@ -9,7 +9,7 @@ internal static class PhoneSeal
     /// <summary>Bytes that sealing adds.</summary>
     public const int Overhead = Iv + Tag;
 
-    /// <summary>What the phone sealed for this place; null when it does not open.</summary>
+    /// <summary>Decrypts what the phone sealed for this place; null if decryption fails.</summary>
     public static byte[]? Open(AesGcm key, ReadOnlySpan<byte> locked, string place)
     {
         if (locked.Length < Overhead)

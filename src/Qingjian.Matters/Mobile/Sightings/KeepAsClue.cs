@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Mobile.Sightings;
 
-/// <summary>No record will come of it, and what was seen goes to the initial review like any clue.</summary>
+/// <summary>The sighting will produce no record, so what was seen goes to the initial review like any clue.</summary>
 internal sealed class KeepAsClue(SightedClue clues) : EntityAction<Sighting, ReasonRequest>
 {
     public override async Task<Refusal?> Execute(Sighting entity, ReasonRequest request, UnitOfWork work)

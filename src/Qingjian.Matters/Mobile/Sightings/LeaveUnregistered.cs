@@ -1,6 +1,6 @@
 namespace Qingjian.Matters.Mobile.Sightings;
 
-/// <summary>不需建档: what was inspected is no standing source, and its officers are no longer reminded.</summary>
+/// <summary>不需建档: what was inspected is not a permanent source, so its officers are no longer reminded to register it.</summary>
 internal sealed class LeaveUnregistered : EntityAction<Sighting, ReasonRequest>
 {
     public override Task<bool> IsOffered(Sighting entity, UnitOfWork work) => Task.FromResult(entity is { EnterpriseId: null, NeedsNoFile: false });

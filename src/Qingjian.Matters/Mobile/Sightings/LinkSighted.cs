@@ -4,7 +4,8 @@ using Qingjian.Matters.Rectification;
 
 namespace Qingjian.Matters.Mobile.Sightings;
 
-/// <summary>关联已有档案: it is a registered source after all, or another than was thought. What came of it moves into that file; no signed word changes.</summary>
+/// <summary>关联已有档案: the target is a registered source after all, or a different source than was thought. The resulting records move into that file; no signed
+/// text changes.</summary>
 internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue cases) : EntityAction<Sighting, LinkSighted.Request>
 {
     internal sealed record Request(long Version, [FormField("企业", Optional = true, Hint = "原来关联错了、又没有它的档案的，留空")] string? EnterpriseId = null)
@@ -37,7 +38,7 @@ internal sealed class LinkSighted(MattersDb db, ISources sources, ICasesOfClue c
             await Move(db, clue, enterpriseId, name, ct);
     }
 
-    /// <summary>The same for a clue, with its complaints. A record keeps the name under which it was signed.</summary>
+    /// <summary>Moves a clue into the file of a source, with its visits, problems and complaints. A record keeps the name under which it was signed.</summary>
     public static async Task Move(MattersDb db, Clue clue, string? enterpriseId, string name, CancellationToken ct)
     {
         var was = clue.EnterpriseId;

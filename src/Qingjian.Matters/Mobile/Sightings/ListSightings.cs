@@ -53,7 +53,7 @@ internal static class ListSightings
 
     /// <param name="Awaited">Files that are still on the phone.</param>
     /// <param name="Text">What was signed, for those who decide on it; else empty.</param>
-    /// <param name="Alike">Registered sources that it may be.</param>
+    /// <param name="Alike">The registered sources that the sighting may be about.</param>
     internal sealed record Material(
         IReadOnlyList<Shot> Files,
         int Awaited,
@@ -63,7 +63,7 @@ internal static class ListSightings
         IReadOnlyList<Candidate> Alike
     );
 
-    /// <param name="ShownId">The copy of a photo that bears time and place.</param>
+    /// <param name="ShownId">The copy of a photo that is marked with time and place.</param>
     internal sealed record Shot(string Id, string? ShownId, string Name);
 
     internal sealed record Candidate(string Id, string Name, string Why);

@@ -34,7 +34,7 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
             code = read.Code.Value;
         }
         var (id, name, key) = (NewId.Make(), UserInput.Line(request.Name), UserInput.NameKey(request.Name));
-        // The register hears of a source a moment after its sighting has it.
+        // A new source reaches the register of sources a moment after its sighting refers to it.
         var recent = await db.Set<Sighting>()
             .Where(each => each.EnterpriseId != null)
             .Select(each => new { each.EnterpriseId, each.Target })
@@ -55,7 +55,7 @@ internal sealed class RegisterSighted(MattersDb db, ISources sources, LinkSighte
         var note = $"{entity.PersonName}于{BeijingTime.InChinese(BeijingTime.DayOf(entity.FoundAt))}现场发现。";
         work.AddHistory($"建立{name}的档案")
             .Publish(
-                // The firm's own accounts read the note, and a grid worker is its neighbour.
+                // The firm's own accounts can read the note, so a grid worker, who is the firm's neighbour, is not named.
                 new SourceFound(
                     id,
                     DiscoverSource.CodeOf(request.Kind),

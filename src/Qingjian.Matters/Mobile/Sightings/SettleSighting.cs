@@ -6,7 +6,7 @@ namespace Qingjian.Matters.Mobile.Sightings;
 [StoredName("SightingDecided")]
 internal sealed record SightingDecided(string NotebookId);
 
-/// <summary>Carries the decision over to the notebook. Either may come first, so a submission asks this too.</summary>
+/// <summary>Applies the decision to the notebook. The decision and the submission may come in either order, so a submission calls this too.</summary>
 [StoredName("SettleSighting", Title = "当场检查的笔录在审批后入卷")]
 internal sealed class SettleSighting(MattersDb db, Intake intake, TakeSighting sightings, Workflow<Notebook> workflow) : IHandle<SightingDecided>
 {

@@ -3,12 +3,12 @@ using Qingjian.Matters.Mobile.Notebooks;
 
 namespace Qingjian.Matters.Mobile.Sightings;
 
-/// <summary>The clue of a sighting. It stands in the name of whoever was there, and its filing clock runs from that day.</summary>
+/// <summary>The clue of a sighting. It is registered in the name of the person who was there, and its filing clock runs from that day.</summary>
 internal sealed class SightedClue(MattersDb db, EnterClue entry, InformantMasks masks, Workflow<Clue> workflow)
 {
     public const string FirstLine = "登记线索，来源：现场发现";
 
-    /// <summary>Makes it for the act in which it begins.</summary>
+    /// <summary>Makes the clue for the action that creates it.</summary>
     public async Task<Clue> Make(Sighting sighting, CancellationToken ct)
     {
         var clue = await entry.Make(
@@ -29,7 +29,7 @@ internal sealed class SightedClue(MattersDb db, EnterClue entry, InformantMasks 
             },
             ct
         );
-        // The clue has hidden whatever tells of an informant.
+        // The masked texts are copied back, because the clue has hidden anything that reveals an informant.
         if (sighting.PartyName == sighting.Target)
             sighting.PartyName = clue.Target;
         (sighting.ClueId, sighting.Target, sighting.Place, sighting.Matter) = (clue.Id, clue.Target, clue.Place, clue.Content);

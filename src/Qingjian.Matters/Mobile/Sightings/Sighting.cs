@@ -18,7 +18,8 @@ internal enum SightingState
     Refused,
 }
 
-/// <summary>现场发现: what somebody came upon without a task. It becomes a clue. Where two officers inspected at once, a leader decides afterwards.</summary>
+/// <summary>现场发现: something discovered on site without a task. It becomes a clue. If two officers inspected at once, a leader decides on the approval
+/// afterwards.</summary>
 internal sealed class Sighting : IStateful<SightingState>, IWithdrawable
 {
     /// <summary>国办发〔2024〕54号 says only 及时. The project takes the hours that 行政强制法 art 19 gives a measure on the spot.</summary>
@@ -34,7 +35,7 @@ internal sealed class Sighting : IStateful<SightingState>, IWithdrawable
     public bool ByGridWorker { get; init; }
     public DateTimeOffset FoundAt { get; init; }
 
-    /// <summary>When the server first had it.</summary>
+    /// <summary>When the server first received it.</summary>
     public DateTimeOffset ReportedAt { get; init; }
 
     /// <summary>The source, else the party, else the place.</summary>
@@ -77,7 +78,7 @@ internal sealed class Sighting : IStateful<SightingState>, IWithdrawable
     public string? SecondId { get; set; }
     public string? SecondName { get; set; }
 
-    /// <summary>The second officer was corrected after the approval, whose paper still names the other.</summary>
+    /// <summary>The second officer was corrected after the approval, whose paper still names the previous officer.</summary>
     public bool SecondChanged { get; set; }
 
     /// <summary>Why it could not wait for an approval.</summary>

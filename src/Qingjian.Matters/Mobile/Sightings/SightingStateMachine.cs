@@ -3,7 +3,7 @@ using static Qingjian.Platform.Core.Workflows.Transition;
 
 namespace Qingjian.Matters.Mobile.Sightings;
 
-/// <summary>The life of a sighting. It begins from the notes of a phone, in <see cref="TakeSighting"/>.</summary>
+/// <summary>The state machine of a sighting. A sighting is created from the notes of a phone, in <see cref="TakeSighting"/>.</summary>
 internal static class SightingStateMachine
 {
     private static readonly SightingState[] Any = Enum.GetValues<SightingState>();

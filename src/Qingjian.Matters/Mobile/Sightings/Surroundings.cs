@@ -22,7 +22,7 @@ internal static class Surroundings
     /// <param name="Rings">Longitude and latitude of their corners; none where no border is loaded.</param>
     internal sealed record County(string Code, string Name, string Agency, IReadOnlyList<double[][]> Rings);
 
-    /// <param name="Party">Null for whoever only reports.</param>
+    /// <param name="Party">Null for a caller who only reports.</param>
     internal sealed record Source(string Id, string Name, string Division, double? Longitude, double? Latitude, Owner? Party);
 
     internal sealed record Owner(string PartyName, string CreditCode, string LegalRepresentative, string PartyAddress);

@@ -5,10 +5,8 @@ using Qingjian.Matters.Mobile.Phones;
 
 namespace Qingjian.Matters.Mobile.Sightings;
 
-/// <summary>
-/// Makes a sighting of a notebook that was begun without a task, and keeps it up with later notes. It is asked at each sending. It refuses nothing, since
-/// notes cannot be written again: what is too long is cut, and the notebook keeps the whole.
-/// </summary>
+/// <summary>Creates a sighting from a notebook that was begun without a task, and updates it from later notes. It is called at each upload. It refuses nothing,
+/// since notes cannot be written again: overlong text is truncated, and the notebook keeps the full text.</summary>
 internal sealed class TakeSighting(
     MattersDb db,
     ISources sources,
@@ -22,12 +20,12 @@ internal sealed class TakeSighting(
 {
     private static readonly string[] PartyFields = ["place", "partyForm", "partyName", "creditCode", "legalRepresentative", "partyAddress", "partyIdentity"];
 
-    /// <summary>Also one that was withdrawn, sealed or moved: it is never made twice.</summary>
+    /// <summary>Also finds a sighting that was withdrawn, sealed or moved, so that it is never created twice.</summary>
     public Task<Sighting?> Of(Notebook book, CancellationToken ct) =>
         db.Set<Sighting>().IgnoreQueryFilters().AsNoTracking().FirstOrDefaultAsync(each => each.NotebookId == book.Id, ct);
 
-    /// <param name="ended">The phone has said that these notes are all. One that lost its key says so without a last note.</param>
-    /// <returns>Null while its writer has not decided what it is to be.</returns>
+    /// <param name="ended">The phone has confirmed that there are no further notes. A phone that lost its key confirms this without a last note.</param>
+    /// <returns>Null until the writer has decided between a clue and an inspection.</returns>
     public async Task<Sighting?> Follow(Notebook book, bool ended, CancellationToken ct)
     {
         var noted = await Noted.Of(db, book, ct);
@@ -53,7 +51,7 @@ internal sealed class TakeSighting(
         return sighting;
     }
 
-    /// <summary>Its two officers, by the certificates and recusals of the day of the visit. No approval makes up for these.</summary>
+    /// <summary>Validates the two officers against the certificates and recusals of the day of the visit. No approval can override these checks.</summary>
     public async Task<Outcome<IReadOnlyList<CrewMember>>> Crew(Sighting sighting, CancellationToken ct) =>
         DispatchTask.Decide(
             await officers.MayEnforceAt(sighting.PersonId, sighting.BegunAt ?? db.Now, sighting.Division, ct),
@@ -109,7 +107,7 @@ internal sealed class TakeSighting(
             : told;
     }
 
-    // Answers both officers, or none where one of them may not inspect.
+    // Returns both officers, or an empty list if either may not inspect.
     private async Task<IReadOnlyList<CrewMember>> TakeSecond(Sighting sighting, string personId, CancellationToken ct)
     {
         sighting.SecondId = Cut(personId, 64);
@@ -117,7 +115,8 @@ internal sealed class TakeSighting(
         return (await Crew(sighting, ct)).Try(out var crew, out _) ? crew : [];
     }
 
-    // The wrong colleague was picked on the phone. After an approval, one who may not inspect enters no record: its seal then lacks a signature.
+    // Corrects the second officer after the wrong colleague was picked on the phone. After an approval, a person who may not inspect is not entered in the
+    // record, which then lacks a signature at sealing.
     private async Task CorrectSecond(Sighting sighting, Notebook book, string personId, CancellationToken ct)
     {
         var (was, approved) = (sighting.SecondName, sighting.State == SightingState.Approved);
@@ -151,7 +150,7 @@ internal sealed class TakeSighting(
             await linking.Move(sighting, null, sighting.PartyName.Length > 0 ? sighting.PartyName : sighting.Place, ct);
     }
 
-    // The neighbour was picked on the phone, and then the true party was typed over him.
+    // Detects that a neighbouring enterprise was picked on the phone and the true party was then typed over it.
     private async Task<bool> NamesAnother(Sighting sighting, string? picked, CancellationToken ct) =>
         picked is not null
         && picked == sighting.EnterpriseId

@@ -2,14 +2,14 @@ using Qingjian.Judgement.AlarmConditions;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
-/// <summary>Which outlets a condition watches: all of its area that fit everything said here.</summary>
+/// <summary>The outlets that a condition watches: all outlets in its area that match every filter here.</summary>
 /// <param name="Medium">Water or air; null for both.</param>
 /// <param name="Division">Division code; empty for the whole area of who made it.</param>
-/// <param name="Industries">Beginnings of classes of GB/T 4754-2017; empty for all.</param>
+/// <param name="Industries">Prefixes of GB/T 4754-2017 industry codes; empty for all.</param>
 /// <param name="OutletIds">Outlets named one by one; empty for all.</param>
 internal sealed record AlarmScope(Medium? Medium, string Division, IReadOnlyList<string> Industries, IReadOnlyList<string> OutletIds);
 
-/// <summary>报警条件: what a bureau wants its desk to be told of beyond the verdicts.</summary>
+/// <summary>报警条件: what a bureau wants its 24-hour watch to be notified of, beyond the verdicts.</summary>
 internal sealed class AlarmCondition : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
@@ -19,20 +19,20 @@ internal sealed class AlarmCondition : IDivisionScoped, IVersioned
     public int Number { get; init; }
     public required string Name { get; set; }
 
-    /// <summary>Area of who made it.</summary>
+    /// <summary>The area of the person who created the condition.</summary>
     public required string Division { get; init; }
     public required AlarmScope Scope { get; set; }
     public required AlarmRule Rule { get; set; }
     public bool Enabled { get; set; }
 
-    /// <summary>Data before are none of its business: it was made, changed or switched on then.</summary>
+    /// <summary>When the condition was created, changed or switched on. Earlier data are ignored.</summary>
     public DateTimeOffset StartsAt { get; set; }
     public required string MadeBy { get; init; }
     public DateTimeOffset MadeAt { get; init; }
     public required string EditedBy { get; set; }
     public DateTimeOffset EditedAt { get; set; }
 
-    /// <summary>What is kept of it before and after a change.</summary>
+    /// <summary>The snapshot of the condition that is stored before and after a change.</summary>
     public AlarmWording Wording => new(Name, Enabled, Scope, Rule);
 }
 
@@ -55,7 +55,7 @@ internal sealed class AlarmConditionChange : IDivisionScoped
     public required AlarmWording After { get; init; }
 }
 
-/// <summary>Which condition, and where.</summary>
+/// <summary>Identifies a condition and an outlet that it watches.</summary>
 internal abstract class AlarmAtOutlet : IDivisionScoped
 {
     public required string Id { get; init; }
@@ -68,7 +68,7 @@ internal abstract class AlarmAtOutlet : IDivisionScoped
     public required string Division { get; init; }
 }
 
-/// <summary>Where a condition stands for one outlet.</summary>
+/// <summary>The current state of a condition for one outlet.</summary>
 internal sealed class AlarmStanding : AlarmAtOutlet
 {
     /// <summary>0 when nothing is raised.</summary>
@@ -92,7 +92,7 @@ internal sealed class AlarmStep : AlarmAtOutlet
     public required string LevelName { get; init; }
     public required string Colour { get; init; }
 
-    /// <summary>By the data.</summary>
+    /// <summary>The time of the event according to the data.</summary>
     public DateTimeOffset At { get; init; }
     public DateTimeOffset NoticedAt { get; init; }
     public required string Say { get; init; }

@@ -3,17 +3,18 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
-/// <summary>How long the clock may pass over a condition of an outlet. Nearly all are quiet nearly always, and a look at each of them twice a minute would
-/// cost more than everything else that is done for an outlet.</summary>
+/// <summary>Decides how long the periodic check may skip a condition of an outlet. Nearly all conditions are quiet nearly always, and evaluating each twice a
+/// minute would cost more than all other processing for an outlet.</summary>
 internal static class AlarmRest
 {
-    // For what no arrival tells of, such as another logger for the outlet.
+    // An upper limit, to catch changes that no arriving data signal, such as a new logger for the outlet.
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(30);
 
-    /// <summary>The moment before which only an arriving hour or minute value can move the condition; null when the next look may.</summary>
+    /// <summary>The moment before which only an arriving hour or minute value can change the condition's state; null when the next evaluation may change
+    /// it.</summary>
     /// <param name="rule">The condition.</param>
-    /// <param name="state">Where it stands after this look.</param>
-    /// <param name="feed">What was known at this look.</param>
+    /// <param name="state">The state after this evaluation.</param>
+    /// <param name="feed">The data known at this evaluation.</param>
     /// <param name="now">Beijing clock.</param>
     public static DateTime? Until(AlarmRule rule, AlarmState state, AlarmFeed feed, DateTime now)
     {
@@ -24,21 +25,21 @@ internal static class AlarmRest
         {
             if (leaf.Kind == AlarmTermKind.NoData)
             {
-                // Whatever comes meanwhile only puts it off.
+                // Data that arrive meanwhile can only postpone this deadline.
                 var due = (feed.LastCame(leaf.Factor, leaf.Period, state.At) ?? state.At).AddMinutes(leaf.Minutes);
                 until = due < until ? due : until;
             }
-            // Nobody tells of momentary values; and a value that waits for those of other factors is taken up by the clock.
+            // Real-time values raise no arrival signal, and a value that waits for those of other factors is handled by the periodic check.
             else if (leaf.Period == AlarmPeriod.Realtime || feed.LastCame(leaf.Factor, leaf.Period, DateTime.MaxValue) > state.At)
                 return null;
         }
         return until > now ? until : null;
     }
 
-    /// <summary>Whether a condition rests on although values have come, because they are of a time that it has left behind. So are nearly all that flow
-    /// back after a cut line.</summary>
+    /// <summary>Whether a condition can keep resting although values have arrived, because they are older than the time it has already processed. This applies
+    /// to nearly all values resent after a lost connection.</summary>
     /// <param name="rule">The condition.</param>
-    /// <param name="standing">Where it stands.</param>
+    /// <param name="standing">The condition's state for the outlet.</param>
     /// <param name="newest">Start of the newest value that came, by kind.</param>
     /// <param name="now">The present.</param>
     public static bool Outlasts(AlarmRule rule, AlarmStanding? standing, IReadOnlyDictionary<PeriodKind, DateTimeOffset> newest, DateTimeOffset now) =>

@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
-/// <summary>How alarm conditions lie in the tables.</summary>
+/// <summary>The table mapping of alarm conditions.</summary>
 internal static class AlarmTables
 {
     public static void Map(ModelBuilder model)

@@ -12,7 +12,7 @@ namespace Qingjian.Monitoring.Checking.AlarmConditions;
 /// <param name="Version">Version the page was shown; 0 for a new one.</param>
 internal sealed record ConditionForm(string Name, AlarmScope Scope, AlarmRule Rule, string Reason = "", long Version = 0);
 
-/// <summary>What is wrong with a form.</summary>
+/// <summary>Validates the form of an alarm condition.</summary>
 internal static class ConditionForms
 {
     public static async Task<Refusal?> Fault(ConditionForm form, string area, ISources sources, CancellationToken ct)
@@ -24,7 +24,7 @@ internal static class ConditionForms
         return await Fault(form.Scope, area, sources, ct) ?? Fault(form.Rule);
     }
 
-    /// <summary>Of the condition itself.</summary>
+    /// <summary>Validates the rule of the condition.</summary>
     public static Refusal? Fault(AlarmRule rule)
     {
         if (AlarmRuleFaults.Of(rule) is { } fault)
@@ -33,7 +33,7 @@ internal static class ConditionForms
         return unknown is null ? null : Refusal.OfField("alarm-factor", "levels", $"没有编码为“{unknown}”的监测因子，请从列表中选择。");
     }
 
-    /// <summary>Of the outlets it is about.</summary>
+    /// <summary>Validates the selection of outlets.</summary>
     public static async Task<Refusal?> Fault(AlarmScope scope, string area, ISources sources, CancellationToken ct)
     {
         if (scope.Medium is { } medium && !Enum.IsDefined(medium))

@@ -14,34 +14,34 @@ internal sealed record TrialStep(
     string Say
 );
 
-/// <summary>What a trial came to.</summary>
-/// <param name="From">Data from here on.</param>
-/// <param name="Until">Up to here.</param>
+/// <summary>The result of a trial.</summary>
+/// <param name="From">Start of the data period.</param>
+/// <param name="Until">End of the data period.</param>
 /// <param name="Outlets">Outlets in the scope.</param>
-/// <param name="WithData">Of them those with values the condition looks at.</param>
-/// <param name="Raised">Of them those for which it would have been raised.</param>
+/// <param name="WithData">The number of those outlets that have values the condition evaluates.</param>
+/// <param name="Raised">The number of those outlets for which the alarm would have been raised.</param>
 /// <param name="Times">Raisings, steps up and repeats in all.</param>
 /// <param name="Steps">Newest first, at most 500.</param>
 internal sealed record TrialResult(DateTimeOffset From, DateTimeOffset Until, int Outlets, int WithData, int Raised, int Times, IReadOnlyList<TrialStep> Steps);
 
 /// <summary>A trial that was asked for.</summary>
 /// <param name="Id">Its id.</param>
-/// <param name="Caller">Who asked; it looks at his outlets.</param>
+/// <param name="Caller">The person who requested the trial, which covers his outlets.</param>
 /// <param name="Scope">Which outlets.</param>
 /// <param name="Rule">The condition as it stands in the form.</param>
-/// <param name="From">Data from here on, Beijing clock.</param>
-/// <param name="Until">Up to here.</param>
+/// <param name="From">Start of the data period, Beijing clock.</param>
+/// <param name="Until">End of the data period.</param>
 internal sealed record ConditionTrial(string Id, Caller Caller, AlarmScope Scope, AlarmRule Rule, DateTime From, DateTime Until);
 
-/// <summary>The trials that wait, the one that runs, and the results of the last day. They lie in the database only so that any program can ask, run and show
-/// them: plain SQL, without a line in the trail.</summary>
+/// <summary>The trials that wait, the one that runs, and the results of the last day. They are stored in the database only so that any program can request, run
+/// and show them: plain SQL, without an entry in the audit log.</summary>
 internal sealed class ConditionTrials(MonitoringDb db)
 {
     private static readonly TimeSpan Remembered = TimeSpan.FromDays(1);
 
     private sealed record Row(int Done, int Total, string? Result, string? Fault);
 
-    /// <summary>Takes a trial in; an earlier one of the same person that is not over is given up.</summary>
+    /// <summary>Queues a trial and cancels any unfinished earlier trial of the same person.</summary>
     public Task Ask(ConditionTrial trial, CancellationToken ct)
     {
         var (person, now, oldest) = (trial.Caller.PersonId, db.Now.ToUnixTimeMilliseconds(), (db.Now - Remembered).ToUnixTimeMilliseconds());
@@ -54,7 +54,7 @@ internal sealed class ConditionTrials(MonitoringDb db)
         );
     }
 
-    /// <summary>How the one of an id stands, if the person asked for it; else null.</summary>
+    /// <summary>The progress of the trial with this id; null unless this person requested it.</summary>
     public async Task<TryCondition.View?> Find(string id, string person, CancellationToken ct) =>
         await db
             .Database.SqlQuery<Row>($"SELECT done, total, result, fault FROM monitoring_condition_trial WHERE id = {id} AND person_id = {person}")
@@ -63,7 +63,7 @@ internal sealed class ConditionTrials(MonitoringDb db)
             ? new(row.Done, row.Total, row.Result is null ? null : JsonSerializer.Deserialize<TrialResult>(row.Result, StoredJson.Options), row.Fault)
             : null;
 
-    /// <summary>The next one that waits.</summary>
+    /// <summary>The oldest waiting trial.</summary>
     public async Task<ConditionTrial?> Next(CancellationToken ct) =>
         await db
             .Database.SqlQuery<string>(
@@ -74,7 +74,7 @@ internal sealed class ConditionTrials(MonitoringDb db)
             ? JsonSerializer.Deserialize<ConditionTrial>(request, StoredJson.Options)
             : null;
 
-    /// <summary>Notes how it stands; false when it was given up.</summary>
+    /// <summary>Stores the progress of a trial. Returns false when the trial has been cancelled.</summary>
     public async Task<bool> Note(string id, TryCondition.View view, CancellationToken ct)
     {
         var result = view.Result is null ? null : Text(view.Result);

@@ -8,22 +8,22 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
-/// <summary>Takes every condition on from where it stands to what is known now. What it stands at is in the store, so a stop in between changes
+/// <summary>Advances every condition from its stored state to the data known now. The state is in the database, so a restart in between changes
 /// nothing.</summary>
 internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISources sources, Rulebook book, LiveSignals live)
 {
-    // What nobody looked at for longer is passed over: an alarm of last week wakes nobody.
+    // Data older than this are skipped when catching up, because an alarm about last week is of no use.
     private static readonly TimeSpan Longest = TimeSpan.FromHours(24);
 
-    // A standing that says the same is written again only now and then: looked at once more it comes to the same.
+    // An unchanged standing is rewritten only at this interval, since evaluating it again gives the same result.
     private static readonly TimeSpan Freshened = TimeSpan.FromMinutes(10);
 
     private const int OutletsAtOnce = 1000,
         ActsAtOnce = 50;
 
-    /// <summary>One look.</summary>
-    /// <param name="which">Which conditions.</param>
-    /// <param name="arrived">At which outlets; null for all at which one of them does not rest.</param>
+    /// <summary>Evaluates the conditions once.</summary>
+    /// <param name="which">Selects the conditions to evaluate.</param>
+    /// <param name="arrived">The outlets to evaluate; null for all outlets where some condition is not resting.</param>
     /// <param name="ct">Cancels.</param>
     /// <returns>Number of steps.</returns>
     public async Task<int> Look(Func<AlarmRule, bool> which, NewestArrivals? arrived, CancellationToken ct)
@@ -64,7 +64,7 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
         return [.. awake];
     }
 
-    /// <summary>An outlet with the conditions that watch it, and where each goes on.</summary>
+    /// <summary>An outlet with the conditions that watch it and the state from which each continues.</summary>
     private sealed record Watched(SourceOutlet Outlet, List<(AlarmCondition Condition, AlarmStanding? Standing, AlarmState Begin)> Conditions)
     {
         public DateTime From => Conditions.Min(each => each.Begin.At);
@@ -257,7 +257,7 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
             _ => "解除",
         };
 
-    // Where it stands without a step is no act of anybody: plain SQL, without a line in the trail.
+    // Storing a condition's state when no alarm step occurred is nobody's action: plain SQL, without an entry in the audit log.
     private async Task Remember(List<AlarmStanding> rows, CancellationToken ct)
     {
         if (rows.Count == 0)
@@ -296,7 +296,7 @@ internal sealed class FollowConditions(MonitoringDb db, GatherFeed gather, ISour
     }
 }
 
-/// <summary>What is laid down for the outlets looked at, by day, read once.</summary>
+/// <summary>Loads and caches, per day, the duties of the outlets being evaluated.</summary>
 internal sealed class DutiesOfDays(ISources sources, IReadOnlyCollection<string>? only, CancellationToken ct)
 {
     private readonly Dictionary<DateOnly, IReadOnlyDictionary<string, OutletDuties>> days = [];

@@ -11,17 +11,18 @@ using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
-/// <summary>Brings together what the conditions of one outlet look at: values of its loggers, those of record first, when they came, and limits.</summary>
+/// <summary>Collects the data that the conditions of one outlet evaluate: the values of its loggers (loggers of record first), their arrival times, and the
+/// limits.</summary>
 internal sealed class GatherFeed(StoredReadings readings, IStations stations, Rulebook book, ReadOutages outages)
 {
-    // A momentary value speaks until the next one; after this long nothing is known.
+    // A real-time value is valid until the next value arrives, but no longer than this.
     private static readonly TimeSpan LongestMoment = TimeSpan.FromMinutes(5),
         ShortestMoment = TimeSpan.FromMinutes(2);
 
-    // A logger that said nothing for longer is not silent but unknown.
+    // A logger that has sent nothing for longer than this counts as unknown rather than silent.
     private static readonly TimeSpan LongestSilence = TimeSpan.FromDays(15);
 
-    // The same for one factor of a logger that goes on: at least so long after its silence began to count.
+    // The equivalent limit for one factor of a logger that keeps sending: at least this many hours after its silence began to count.
     private const int HoursBeyondSilence = 24;
     private const string Sound = "NT";
 
@@ -39,15 +40,16 @@ internal sealed class GatherFeed(StoredReadings readings, IStations stations, Ru
             select span
         );
 
-    /// <summary>From when on values are read for a condition that goes on at a moment: the value that speaks then began before.</summary>
+    /// <summary>The time from which values are read for a condition that resumes at a given moment. The value that is valid at that moment began
+    /// earlier.</summary>
     public static DateTimeOffset BeginOf(AlarmPeriod period, DateTime from) =>
         BeijingTime.InstantOf(from - (period == AlarmPeriod.Hour ? TimeSpan.FromHours(1) : TimeSpan.FromMinutes(30)));
 
     /// <param name="outletId">The outlet.</param>
     /// <param name="leaves">Comparisons and silences of all its conditions.</param>
-    /// <param name="from">Beijing clock: the oldest moment from which a condition goes on.</param>
+    /// <param name="from">Beijing clock: the earliest moment from which a condition resumes.</param>
     /// <param name="now">Beijing clock.</param>
-    /// <param name="duties">What is laid down for the outlet on a day; null when it is unknown then.</param>
+    /// <param name="duties">Returns the outlet's duties on a day; null when they are unknown for that day.</param>
     public async Task<AlarmFeed> Of(
         string outletId,
         IReadOnlyCollection<AlarmTerm> leaves,
@@ -66,7 +68,7 @@ internal sealed class GatherFeed(StoredReadings readings, IStations stations, Ru
             var codes = wanted.Select(leaf => leaf.Factor).ToHashSet(StringComparer.Ordinal);
             foreach (var (station, binding, reading) in Read(outletId, period, wanted, from, now))
                 Put(station, binding, period, reading, codes, values, came);
-            // While other factors go on, the last reading does not tell when a silent one last came.
+            // While other factors keep arriving, the last reading does not show when a silent factor last arrived, so search further back.
             foreach (var leaf in wanted.Where(leaf => leaf is { Kind: AlarmTermKind.NoData, Factor.Length: > 0 }))
                 for (var hours = 1; hours <= 2 * (leaf.Minutes / 60 + HoursBeyondSilence) && !CameBefore(leaf); hours *= 2)
                     foreach (var (station, binding, reading) in Read(outletId, period, [], from.AddHours(-hours), from.AddHours(-hours / 2)))
@@ -116,7 +118,7 @@ internal sealed class GatherFeed(StoredReadings readings, IStations stations, Ru
     private static IEnumerable<ReadingSpan> SpansOf(Station station, AlarmPeriod period, IEnumerable<AlarmTerm> wanted, DateTime from, DateTime now)
     {
         var begin = BeginOf(period, from);
-        // A silence is counted from the last that came before.
+        // A silence is counted from the last reading that arrived before the span.
         if (wanted.Any(leaf => leaf.Kind == AlarmTermKind.NoData))
             yield return new(station.Mn, KindOf(period), begin - LongestSilence, begin, lastOnly: true);
         yield return new(station.Mn, KindOf(period), begin, BeijingTime.InstantOf(now));
@@ -179,7 +181,7 @@ internal sealed class GatherFeed(StoredReadings readings, IStations stations, Ru
         }
     }
 
-    // The strictest one counts for an alarm, a commitment too; a range has no share.
+    // An alarm uses the strictest limit, including a commitment. Ranges are skipped, because a percentage of a range has no meaning.
     private static AlarmLimit? LimitOf(OutletLaw law, string factor, LimitPeriod period)
     {
         var unit = GatherHours.UnitOf(UnitOf(law.Duties, factor));

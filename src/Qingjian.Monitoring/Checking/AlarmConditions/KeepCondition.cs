@@ -3,8 +3,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
-/// <summary>设置、修改、停用、启用报警条件. Each change keeps what the condition was before, and begins anew: what stood by the old words says nothing about the new
-/// ones.</summary>
+/// <summary>设置、修改、停用、启用报警条件. Each change records the previous version of the condition and resets its standings, because states reached under the old rule do
+/// not apply to the new one.</summary>
 internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock turn, LiveSignals live)
 {
     /// <param name="Version">Version the page was shown.</param>
@@ -45,7 +45,7 @@ internal sealed class KeepCondition(MonitoringDb db, ISources sources, AlarmLock
             .WithSummary("停用报警条件");
     }
 
-    /// <summary>A new condition, switched on.</summary>
+    /// <summary>Creates a condition, switched on.</summary>
     public async Task<Outcome<Kept>> Enter(ConditionForm form, CancellationToken ct)
     {
         if (await ConditionForms.Fault(form, db.Caller.Division, sources, ct) is { } fault)

@@ -3,7 +3,7 @@ using Qingjian.Monitoring.Judging.Exceedance;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
-/// <summary>Where conditions stand now, outlet by outlet, and their steps.</summary>
+/// <summary>Lists the current state of conditions for each outlet, and their steps.</summary>
 internal static class ListStandings
 {
     /// <param name="ConditionId">One condition.</param>

@@ -5,8 +5,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
-/// <summary>Carries out trials of conditions, one after the other. A trial is cut into stretches, so that months of momentary values never lie in memory
-/// together; cut anywhere it comes to the same.</summary>
+/// <summary>Runs trials of conditions one after the other. A trial is split into stretches so that months of real-time values are never in memory together; the
+/// result does not depend on where it is split.</summary>
 [Job("报警条件试算")]
 internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFactory scopes, Rulebook book) : IRecurringJob
 {
@@ -72,7 +72,7 @@ internal sealed class RunConditionTrials(ConditionTrials trials, IServiceScopeFa
 
         AlarmState Follow(SourceOutlet outlet, AlarmState begin, AlarmFeed feed, DateTime until)
         {
-            // What lies in the past is known to its end; of the present some values are still awaited.
+            // A past stretch is complete up to its end; in the last stretch some values are still awaited.
             var (state, events) = FollowAlarm.To(rule, begin, feed, until == trial.Until ? feed.KnownUntil(rule, until) : until, book.Calendar);
             foreach (var each in events)
             {

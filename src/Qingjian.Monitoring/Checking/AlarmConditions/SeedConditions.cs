@@ -2,7 +2,7 @@ using Qingjian.Judgement.AlarmConditions;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
-/// <summary>Furnishes the demo city with a few conditions, through the same act as people.</summary>
+/// <summary>Seeds the demo city with a few conditions, through the same action that users take.</summary>
 internal sealed class SeedConditions(MonitoringDb db, KeepCondition keep)
 {
     private static readonly string[] MainFactors = ["a34013", "a21026", "a21002"];
@@ -14,7 +14,7 @@ internal sealed class SeedConditions(MonitoringDb db, KeepCondition keep)
         foreach (var form in Forms())
             if (!(await keep.Enter(form, ct)).Try(out _, out var why))
                 throw new InvalidDataException(why.Message);
-        // The loggers send the hours before the first start as well: those count for the city.
+        // The loggers also send the hours before the first start, and the demo city's conditions should cover those hours.
         var yesterday = db.Now.AddDays(-1);
         await db.Set<AlarmCondition>().ExecuteUpdateAsync(set => set.SetProperty(condition => condition.StartsAt, yesterday), ct);
     }

@@ -5,8 +5,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.AlarmConditions;
 
-/// <summary>在历史数据上试: when the condition would have been raised, as far back as the values it looks at are stored. It runs in the background and tells how far
-/// it is; nothing is raised and nobody is told.</summary>
+/// <summary>在历史数据上试: finds when the condition would have been raised, as far back as the values it evaluates are stored. The trial runs in the background and
+/// reports its progress; no alarm is raised and nobody is notified.</summary>
 internal static class TryCondition
 {
     private const int UsualDays = 7;
@@ -20,8 +20,8 @@ internal static class TryCondition
 
     /// <param name="Done">Stretches of outlets done.</param>
     /// <param name="Total">In all; 0 while it waits for another trial.</param>
-    /// <param name="Result">What it came to; null while it runs.</param>
-    /// <param name="Fault">Why it broke off; null while it did not.</param>
+    /// <param name="Result">The result; null while the trial runs.</param>
+    /// <param name="Fault">Why the trial failed; null if it has not failed.</param>
     internal sealed record View(int Done, int Total, TrialResult? Result, string? Fault);
 
     public static void Map(RouteGroupBuilder conditions)
@@ -30,7 +30,7 @@ internal static class TryCondition
         conditions.MapGet("/try/{id}", Look).Requires(Permission.ManageMonitors).WithSummary("报警条件试算的进度和结果");
     }
 
-    /// <summary>Days that values of a period are stored; hours are kept without end, and looked at for ten years at most.</summary>
+    /// <summary>The number of days for which values of a period are stored. Hour values are stored indefinitely, but at most ten years are evaluated.</summary>
     public static int DaysKept(AlarmPeriod period, ReadingOptions kept) =>
         period switch
         {

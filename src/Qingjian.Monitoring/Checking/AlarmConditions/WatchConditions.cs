@@ -51,7 +51,8 @@ internal sealed class WatchConditions(
 /// <summary>Start of the newest value that has just come, by outlet and kind.</summary>
 internal sealed class NewestArrivals : Dictionary<string, Dictionary<PeriodKind, DateTimeOffset>>;
 
-/// <summary>Looks again by the clock: momentary values, which no list of changes names, silences, and what only time moves.</summary>
+/// <summary>Evaluates conditions on a timer, for real-time values (which are not in the list of changes), silences, and states that change only with
+/// time.</summary>
 [Job("按时检查报警条件")]
 internal sealed class TickConditions(MonitoringDb db, FollowConditions follow, AlarmLock turn) : IRecurringJob
 {
@@ -68,5 +69,5 @@ internal sealed class TickConditions(MonitoringDb db, FollowConditions follow, A
     }
 }
 
-/// <summary>One looks at an outlet at a time.</summary>
+/// <summary>Ensures that only one evaluation runs for an outlet at a time.</summary>
 internal sealed class AlarmLock(Node node, Leases leases) : LaneLock("alarm", node, leases);

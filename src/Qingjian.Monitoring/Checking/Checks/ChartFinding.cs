@@ -7,8 +7,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>What stands beside the hours of a finding, as it came: power of the meters (P08, P09, P23), what loggers told of door and temperature (P18), and
-/// how many values arrived around a silence (P24 and findings of lines); and what the models of the library saw.</summary>
+/// <summary>The data that accompany the hours of a finding, as received: power of the meters (P08, P09, P23), what loggers reported of door and temperature
+/// (P18), and how many values arrived around a silence (P24 and findings about connections); and what the models of the library saw.</summary>
 internal sealed class ChartFinding(
     MonitoringDb db,
     GatherPower gather,
@@ -36,7 +36,7 @@ internal sealed class ChartFinding(
 
     internal sealed record Line(string Key, string Name, IReadOnlyList<Point> Points)
     {
-        /// <summary>Made by a model, not measured.</summary>
+        /// <summary>True when the line is calculated by a model rather than measured.</summary>
         public bool Reckoned { get; init; }
     }
 
@@ -113,7 +113,7 @@ internal sealed class ChartFinding(
         if (await sources.Outlet(finding.OutletId, ct) is not { } outlet || book.ElectricityOn(BeijingTime.DayOf(until)) is not { } rule)
             return [];
         var (groups, treatment) = await gather.MetersOf(outlet, ct);
-        // Flow and night are held against treatment; P09 against production too.
+        // The flow and night checks compare with the power of treatment; P09 also compares with that of production.
         var production = finding.Code == "P09" ? groups.SelectMany(group => group.Production).DistinctBy(meter => meter.Id).ToList() : [];
         var read = power.Of([.. production, .. treatment], from, until, rule);
         return [Of(production, "production", "生产设施用电"), Of(treatment, "treatment", "治理设施、风机和水泵用电")];
@@ -188,7 +188,7 @@ internal sealed class ChartFinding(
         ];
     }
 
-    // A state holds until the next is told.
+    // Draws steps: each state lasts until the next is reported.
     private static List<Point> Steps(List<Point> told)
     {
         var steps = new List<Point>();
@@ -210,7 +210,7 @@ internal sealed class ChartFinding(
             .OrderBy(silence => silence.Since)
             .ToListAsync(ct);
         var start = new DateTimeOffset(from.UtcTicks / bucket.Ticks * bucket.Ticks, TimeSpan.Zero);
-        // What came at the moment itself: nobody can refill that it was silent.
+        // Counts real-time values, which cannot be resent later to hide a silence.
         var came = Of(outletId, PeriodKind.Realtime, start, until).CountBy(reading => (reading.Time.UtcTicks - start.UtcTicks) / bucket.Ticks).ToDictionary();
         var points = new List<Point>();
         for (var at = 0L; came.Count > 0 && start + bucket * at < until; at++)

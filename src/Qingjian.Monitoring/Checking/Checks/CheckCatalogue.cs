@@ -38,7 +38,7 @@ internal enum CheckGroup
 
 /// <summary>One version of a check.</summary>
 /// <param name="Number">From 1.</param>
-/// <param name="From">First day of data it is made on; null where it came with the program.</param>
+/// <param name="From">The first day of data to which the version applies; null for a check built into the program.</param>
 /// <param name="Rule">Path of the law file, or the part of the program.</param>
 /// <param name="Digest">Digest of the law file; null where it came with the program.</param>
 /// <param name="Thresholds">Its settings in words.</param>
@@ -63,12 +63,12 @@ internal sealed record CheckEntry(
     IReadOnlyList<CheckVersion> Versions
 )
 {
-    /// <summary>What has to be there before it looks, or why it does not look yet; empty where the hours as sent are enough.</summary>
+    /// <summary>The preconditions of the check, or why it does not run yet; empty where the hour values as sent are enough.</summary>
     public string Needs => CheckWords.Needs.GetValueOrDefault(Code, "");
 }
 
-/// <summary>核查目录: made from what the program checks by: law files of patterns and of marks, the findings of the protocol library, the gateway's
-/// reasons of refusal and the reasons of verdicts. Nothing is listed that is not checked.</summary>
+/// <summary>核查目录: built from the rules that the program actually applies: the law files of patterns and of marks, the findings of the protocol library, the
+/// gateway's reasons for refusal and the reasons of verdicts. Nothing is listed that is not checked.</summary>
 internal static class CheckCatalogue
 {
     public static IReadOnlyList<CheckEntry> Of(Rulebook book) => [.. Patterns(book), .. Marks(book), .. Packets(), .. Refusals(), .. VerdictEntries.Of(book)];

@@ -3,8 +3,8 @@ using Qingjian.Judgement.Patterns.Scoring;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>异常发现: a check that hit, over one window of one outlet. A window that goes on is the same finding and grows; the finding is a clue for a
-/// person and never a violation.</summary>
+/// <summary>异常发现: a hit of a check over one time window of one outlet. A continuing window extends the same finding. A finding is a clue for a person and never
+/// a violation.</summary>
 internal sealed class CheckFinding : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string Id { get; init; }
@@ -54,7 +54,7 @@ internal sealed class CheckFinding : IDivisionScoped, IOfEnterprise, IVersioned
     public DateTimeOffset FoundAt { get; init; }
     public DateTimeOffset LookedAt { get; set; }
 
-    /// <summary>When a later look no longer found it; it stays and no longer counts.</summary>
+    /// <summary>When a later check no longer found it. The finding remains stored but no longer counts.</summary>
     public DateTimeOffset? GoneAt { get; set; }
     public DateTimeOffset? SetAsideAt { get; set; }
     public string? SetAsideBy { get; set; }
@@ -89,6 +89,6 @@ internal sealed class Suspicion : IDivisionScoped, IOfEnterprise
     public string? FileId { get; init; }
     public DateTimeOffset ToldAt { get; init; }
 
-    /// <summary>Name of the person who made the clue; null where the score did.</summary>
+    /// <summary>Name of the person who created the clue; null where the score triggered it.</summary>
     public string? ToldBy { get; init; }
 }

@@ -64,7 +64,7 @@ internal sealed class CheckHours(
             await db.MoveTo(Imports, now.ToUnixTimeMilliseconds(), ct);
     }
 
-    // Each stretch is checked as it would have been when it ended: the days after a file are not missing.
+    // Checks each imported stretch as it would have been checked when it ended, so that the days after the file do not count as missing.
     private async Task<bool> CheckImported(DateTimeOffset since, DateOnly closed, CancellationToken ct)
     {
         var spans = await gateway.ImportedSpans.AsNoTracking().Where(span => span.JudgedAt >= since).ToListAsync(ct);
@@ -78,7 +78,7 @@ internal sealed class CheckHours(
         return spans.Count > 0;
     }
 
-    /// <summary>Checks outlets from a day each to the last closed one.</summary>
+    /// <summary>Checks each outlet from its own first day to the last closed day.</summary>
     internal async Task Check(IReadOnlyDictionary<string, DateOnly> wanted, DateOnly last, CancellationToken ct)
     {
         if (wanted.Count == 0 || book.PatternsOn(last) is null)
@@ -100,7 +100,7 @@ internal sealed class CheckHours(
         }
     }
 
-    // Late data must not bring earlier days under a later version.
+    // Splits the days by rule version, so that late data never cause earlier days to be checked under a later version.
     private IEnumerable<(PatternRule Rule, DateTime From, DateTime Until)> ByVersion(DateOnly first, DateOnly last) =>
         from number in Enumerable.Range(first.DayNumber, Math.Max(0, last.DayNumber - first.DayNumber + 1))
         let day = DateOnly.FromDayNumber(number)
@@ -109,7 +109,7 @@ internal sealed class CheckHours(
         group (Rule: rule, Start: day.ToDateTime(TimeOnly.MinValue)) by rule.Rule.Digest into days
         select (days.First().Rule, days.First().Start, days.Last().Start.AddDays(1));
 
-    /// <summary>Whether a check is among those of the night.</summary>
+    /// <summary>Whether a check is one of the nightly checks.</summary>
     internal static bool Makes(string code) => code[0] is 'P' or 'D' && code is not ("P12" or RunBalances.Code);
 
     /// <summary>Accepted marks that say stopped, over the history that the checks read.</summary>
@@ -128,7 +128,7 @@ internal sealed class CheckHours(
             .ToListAsync(ct);
     }
 
-    // Only late data and corrections of days that are over: the day that runs is checked in its own night.
+    // Finds the outlets with late data or corrections for completed days. The current day is checked in its own night.
     private (Dictionary<string, DateOnly> Touched, long Cursor) Touched(long cursor, DateOnly closed)
     {
         var touched = new Dictionary<string, DateOnly>();

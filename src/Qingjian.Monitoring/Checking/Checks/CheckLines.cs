@@ -20,7 +20,7 @@ internal sealed class LineCounts
 
     private readonly ConcurrentDictionary<string, Sums> before = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Takes the present sums and answers those of the hour before; null when this is the first look.</summary>
+    /// <summary>Stores the current sums and returns those of the previous hour; null on the first check.</summary>
     public Sums? Take(string mn, Sums now)
     {
         var known = before.TryGetValue(mn, out var found) ? found : null;
@@ -28,7 +28,7 @@ internal sealed class LineCounts
         return known;
     }
 
-    /// <summary>When a line was looked at last.</summary>
+    /// <summary>When a line was last checked.</summary>
     public DateTimeOffset? Last(string mn) => before.TryGetValue(mn, out var found) ? found.At : null;
 }
 

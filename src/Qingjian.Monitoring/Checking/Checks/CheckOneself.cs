@@ -5,7 +5,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>企业自查: the same checks over one's own outlet and period, before an order is answered or marks are filed. Keeps nothing and tells nobody.</summary>
+/// <summary>企业自查: lets an enterprise run the same checks on its own outlet and period before it answers an order or files marks. Nothing is stored and nobody
+/// is notified.</summary>
 internal static class CheckOneself
 {
     private const int MaxDays = 31;
@@ -65,7 +66,7 @@ internal static class CheckOneself
             return Refusal.Of("no-check-rule", "没有载入该日期的核查规则，请联系系统管理员。");
         var now = BeijingTime.ClockOf(db.Now);
         var (start, end) = (from.ToDateTime(TimeOnly.MinValue), to.AddDays(1).ToDateTime(TimeOnly.MinValue));
-        // The hour that runs has no mean yet.
+        // The current hour has no mean yet.
         if (end > now)
             end = now.Date.AddHours(now.Hour);
         if (end <= start)

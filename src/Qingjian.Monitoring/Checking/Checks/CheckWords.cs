@@ -92,7 +92,8 @@ internal static class CheckWords
         ["room_apart"] = "与以往水温之差（℃）",
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
-    /// <summary>What a check needs beside the hours as sent; said in the catalogue, so that nobody takes silence for a clean result.</summary>
+    /// <summary>What each check needs besides the hour values as sent. The catalogue shows this so that nobody mistakes the absence of findings for a clean
+    /// result.</summary>
     public static readonly FrozenDictionary<string, string> Needs = new Dictionary<string, string>(StringComparer.Ordinal)
     {
         ["P08"] = "登记了该排放口风机、水泵或者治理设施的用电监控点，并有流量小时值的，每日核查。",
@@ -193,7 +194,7 @@ internal static class CheckWords
         ),
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
-    /// <summary>A setting by its name in the law file.</summary>
+    /// <summary>The Chinese label of a setting, given its name in the law file.</summary>
     public static string OfNumber(string name) => Numbers.GetValueOrDefault(name) ?? "设置";
 
     /// <summary>Settings in words, e.g. 小时数 3；流速高于（m/s） 2.</summary>

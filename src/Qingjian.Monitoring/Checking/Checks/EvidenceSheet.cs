@@ -4,7 +4,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>The table of evidence that goes with a clue: every finding with its window, what was measured and what it was held against.</summary>
+/// <summary>The table of evidence that goes with a clue: every finding with its window, the measured statistic and the threshold it was compared
+/// with.</summary>
 internal static class EvidenceSheet
 {
     private static readonly IReadOnlyList<SheetColumn<CheckFinding>> Columns =

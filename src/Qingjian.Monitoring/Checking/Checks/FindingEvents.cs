@@ -5,15 +5,15 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>Findings that the supervision rules answer: the enterprise has to explain a value that does not move, a state that does not fit, a line that is not
-/// sound.</summary>
+/// <summary>Publishes the findings that the supervision rules react to: the enterprise has to explain a constant value, an inconsistent state or a faulty
+/// connection.</summary>
 internal static class FindingEvents
 {
-    /// <summary>Tells a new finding, where its check pulls a trigger.</summary>
-    /// <param name="audit">The act that keeps it.</param>
+    /// <summary>Publishes a supervision event for a new finding if its check has a trigger.</summary>
+    /// <param name="audit">The audit record of the action that stores the finding.</param>
     /// <param name="finding">The finding.</param>
     /// <param name="rule">The settings of the check.</param>
-    /// <param name="triggers">Which finding pulls which trigger.</param>
+    /// <param name="triggers">Maps findings to triggers.</param>
     public static AuditRecord Found(this AuditRecord audit, CheckFinding finding, PatternRule rule, TriggerRule? triggers) =>
         triggers?.OfFinding(finding.Code) is not { } pull
             ? audit

@@ -2,7 +2,7 @@ using Qingjian.Monitoring.Ingestion.Outages;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>Follows a changed outage in the findings of missing or late data that were made before the change.</summary>
+/// <summary>After an outage is changed, updates the findings of missing or late data that were made before the change.</summary>
 internal sealed class FindingsInOutages(MonitoringDb db, OutageRecounts recounts, LiveSignals live)
 {
     private const string SilentLine = "L05";
@@ -25,7 +25,8 @@ internal sealed class FindingsInOutages(MonitoringDb db, OutageRecounts recounts
             ct
         );
 
-    // The state of a line cannot be checked again afterwards. Its finding goes if the line was looked at only during outages: at the end of each hour.
+    // The state of a line cannot be checked again afterwards. Its finding is marked as gone if every check of the line, made at the end of each hour, fell in
+    // an outage.
     private async Task EndSilences(List<CheckFinding> findings, CancellationToken ct)
     {
         var ours = await OurFault.Read(db, ct);

@@ -14,8 +14,8 @@ namespace Qingjian.Monitoring.Checking.Checks;
 /// <summary>A manual result of a sample beside the automatic value of its hour, in one unit.</summary>
 internal sealed record ManualValue(string Factor, DateTime Hour, decimal Automatic, decimal Manual, string Unit, ComparisonRule? Comparison);
 
-/// <summary>What the house knows beside the hours of an outlet.</summary>
-/// <param name="Told">Parameters and serial numbers as loggers told them, in order of time.</param>
+/// <summary>What the program knows besides the hour values of an outlet.</summary>
+/// <param name="Told">Parameters and serial numbers as the loggers reported them, in order of time.</param>
 /// <param name="Works">When somebody is known to have worked on the devices.</param>
 /// <param name="Openings">When the door of the station house was opened.</param>
 /// <param name="Silences">Beginnings of silences, in order.</param>
@@ -28,12 +28,12 @@ internal sealed record BesideOutlet(
     IReadOnlyList<ManualValue> Manuals
 )
 {
-    /// <summary>Told long after its hour, when the laboratory has answered.</summary>
+    /// <summary>The check against manual results, whose hits come long after their hour, when the laboratory has answered.</summary>
     public const string Manual = "P21";
 
     private const string DetectionLimit = "i13009";
 
-    /// <summary>A series with the detection limit that the logger told last.</summary>
+    /// <summary>Returns the series with the detection limit that the logger last reported.</summary>
     public FactorSeries Beside(FactorSeries series) =>
         Told.LastOrDefault(each => each.Code == DetectionLimit && each.Factor == series.Factor) is { } told
         && decimal.TryParse(told.Value, NumberStyles.Number, CultureInfo.InvariantCulture, out var limit)
@@ -45,7 +45,7 @@ internal sealed record BesideOutlet(
 
     /// <summary>P15, P16, P18, P21 and P24.</summary>
     /// <param name="factors">The series of the outlet.</param>
-    /// <param name="found">What they show by themselves.</param>
+    /// <param name="found">The hits found in the series alone.</param>
     /// <param name="rule">The settings in force.</param>
     public IEnumerable<PatternHit> Hits(IReadOnlyList<FactorSeries> factors, IReadOnlyList<PatternHit> found, PatternRule rule) =>
         LoggerEvents
@@ -59,7 +59,7 @@ internal sealed record BesideOutlet(
             );
 }
 
-/// <summary>Reads what loggers tell of themselves (3019, 3020), accepted marks of devices, silences and laboratory results.</summary>
+/// <summary>Reads the loggers' reports about themselves (3019, 3020), accepted marks of devices, silences and laboratory results.</summary>
 internal sealed partial class GatherBeside(MonitoringDb db, IReadings readings, IStations stations, Rulebook book)
 {
     private const string DoorState = "i32001",
@@ -139,7 +139,7 @@ internal sealed partial class GatherBeside(MonitoringDb db, IReadings readings, 
     [GeneratedRegex(@"(?:序列号|设备编号|出厂编号|SN)\W{0,3}[为是]?\W{0,2}([0-9A-Za-z-]{3,24})", RegexOptions.IgnoreCase)]
     private static partial Regex SerialNumber();
 
-    // Another logger that takes over is registered with its first day: what it tells may differ from then on.
+    // A replacement logger is registered with its first day, and the reported parameters may differ from that day on.
     private static IEnumerable<KnownWork> Replacements(IReadOnlyList<Station> mine, string outletId) =>
         from station in mine
         from binding in station.Bindings
@@ -172,7 +172,7 @@ internal sealed partial class GatherBeside(MonitoringDb db, IReadings readings, 
         return found;
     }
 
-    // Of bottles that a sampler filled, and of samples that people took; what lies below a detection limit is no figure to compare.
+    // Loads the results of automatic samplers and of manual samples. Results below a detection limit are skipped, because they give no figure to compare.
     private async Task<IEnumerable<(string Factor, DateTimeOffset At, decimal Value, string? Unit)>> Reported(
         string outletId,
         DateTimeOffset from,

@@ -7,13 +7,13 @@ using FactorSeries = Qingjian.Judgement.Patterns.FactorSeries;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>Production and treatment that belong together, at the same moments.</summary>
+/// <summary>The power of linked production and treatment facilities at the same moments.</summary>
 /// <param name="Powers">In order of time.</param>
 /// <param name="ProductionRated">kW.</param>
 /// <param name="TreatmentRated">kW.</param>
 internal sealed record LinkedPower(IReadOnlyList<PlantPower> Powers, decimal ProductionRated, decimal TreatmentRated);
 
-/// <summary>Electricity beside the hours of an outlet.</summary>
+/// <summary>The electricity data that accompany the hour values of an outlet.</summary>
 /// <param name="Treatment">kWh of fans, pumps and treatment of the outlet by hour, Beijing clock.</param>
 /// <param name="Linked">Production against treatment, from the first hour looked at.</param>
 internal sealed record OutletPower(IReadOnlyDictionary<DateTime, decimal> Treatment, IReadOnlyList<LinkedPower> Linked)
@@ -21,7 +21,7 @@ internal sealed record OutletPower(IReadOnlyDictionary<DateTime, decimal> Treatm
     private const string WaterFlow = "w00000",
         GasFlow = "a00000";
 
-    // m³ of an hour from the mean: L/s of water, m³/s of gas.
+    // Convert a mean flow (L/s of water, m³/s of gas) into m³ per hour.
     private const decimal WaterHour = 3.6m,
         GasHour = 3600m;
 
@@ -55,7 +55,7 @@ internal sealed record OutletPower(IReadOnlyDictionary<DateTime, decimal> Treatm
         hour is not { Received: true, Flag: 'N' } ? null : hour.Total ?? hour.Measured * (flow.Factor == WaterFlow ? WaterHour : GasHour);
 }
 
-/// <summary>Reads the meters that speak for an outlet: those registered for it, and all of an enterprise that has one outlet only.</summary>
+/// <summary>Reads the meters that apply to an outlet: those registered for it, and all meters of an enterprise that has only one outlet.</summary>
 internal sealed class GatherPower(MonitoringDb db, MeterPower power, ISources sources, Rulebook book)
 {
     private const int MaxDays = 31,
@@ -84,7 +84,7 @@ internal sealed class GatherPower(MonitoringDb db, MeterPower power, ISources so
         return TogetherPower.Hours([.. meters.Select(meter => read[meter.Id])], BeijingTime.ClockOf, rule);
     }
 
-    /// <summary>Meters of treatment that speak for an outlet, and what belongs together with them.</summary>
+    /// <summary>The treatment meters that apply to an outlet, and the groups that link them with production meters.</summary>
     public async Task<(List<(List<MeterPoint> Production, List<MeterPoint> Treatment)> Groups, List<MeterPoint> Treatment)> MetersOf(
         SourceOutlet outlet,
         CancellationToken ct
@@ -102,7 +102,7 @@ internal sealed class GatherPower(MonitoringDb db, MeterPower power, ISources so
         return (treatment.Count == 0 ? [] : await Groups(outlet, meters, treatment, ct), treatment);
     }
 
-    // What belongs together is registered; a plant of one outlet without a registered linkage is looked at as a whole.
+    // Groups follow the registered linkages; a plant with one outlet and no registered linkage is treated as one group.
     private async Task<List<(List<MeterPoint> Production, List<MeterPoint> Treatment)>> Groups(
         SourceOutlet outlet,
         List<MeterPoint> meters,

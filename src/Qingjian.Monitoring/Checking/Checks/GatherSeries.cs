@@ -19,7 +19,7 @@ namespace Qingjian.Monitoring.Checking.Checks;
 /// <param name="Factors">Factors over the same hours.</param>
 internal sealed record GatheredOutlet(SourceOutlet Outlet, IReadOnlyList<FactorSeries> Factors);
 
-/// <summary>Brings together the hours of one outlet for the checks: values, flags, what stood beside them, minutes, earlier values, stops.</summary>
+/// <summary>Collects the hours of one outlet for the checks: values, flags, accompanying factors, minute values, earlier revisions and stops.</summary>
 internal sealed class GatherSeries(IReadings readings, ImportedReadings imported, IStations stations, Rulebook book)
 {
     private const string Oxygen = "a19001",
@@ -67,7 +67,7 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
         var codes = duties.Factors.Select(factor => factor.Code).Concat(seen.Except(registered).Order(StringComparer.Ordinal));
         var flowUsual = rows.Values.SelectMany(row => row.Cells.Values).Any(cell => cell.Reading.Code == Velocity);
         var series = codes.Select(code => Series(code, registered.Contains(code), outlet, law, rows, minutes, days, stops, from, until, flowUsual));
-        // What an export lacks is no loss of the plant.
+        // Hours missing from an imported export are not the plant's fault, so they are excused.
         if (mine.Count == 0)
             series = series
                 .Where(one => one.Hours.Any(hour => hour.Received))
@@ -75,7 +75,7 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
         return new(outlet, [.. series]);
     }
 
-    /// <summary>The measured flow by hour, also while the plant is flagged as stopped. Hours without a sound value are left out.</summary>
+    /// <summary>The measured flow by hour, also while the plant is flagged as stopped. Hours without a valid value are left out.</summary>
     public Dictionary<DateTime, decimal> Flow(SourceOutlet outlet, DateTime from, DateTime until)
     {
         var (code, flow) = (outlet.Medium == Medium.Water ? WaterFlow : "a00000", new Dictionary<DateTime, decimal>());
@@ -105,7 +105,7 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
         var (hours, scale) = (new List<SeriesHour>(), 0);
         var firstMinute = minutes.Count > 0 ? minutes.Keys.Min(key => key.Item1).AddHours(1) : DateTime.MaxValue;
         var first = rows.Keys.Min();
-        // Hours from before a logger first sent this factor are history that was loaded, and nobody was late with them.
+        // Hours from before a logger first sent this factor are loaded history, so they do not count as late.
         var firstHeard = rows
             .Values.Where(row => row.Cells.ContainsKey(code))
             .Select(row => row.Cells[code].Reading.ReceivedAt)
@@ -150,7 +150,7 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
                 {
                     Minutes = of.Valid,
                     MinutesReceived = of.Received,
-                    // An analysis is one value: the minutes of its hour still show the one before.
+                    // An analysis gives one value per hour, and the minute values of that hour still show the previous analysis.
                     MinuteMean = of.Count > 0 && hour.Sample is null ? of.Sum / of.Count : null,
                     MinuteMin = hour.Sample is null ? of.Low : null,
                     MinuteMax = hour.Sample is null ? of.High : null,
@@ -166,7 +166,7 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
         return new FactorSeries(code, outlet.Medium, limit is { Range: { Low: null, High: var high } } ? high : null, Step(scale), hours)
         {
             ReferenceOxygen = reference,
-            // An export has whatever its platform shows.
+            // An imported export contains whatever its platform shows, so imported factors count as registered.
             Registered = registered || rows.Values.All(row => !row.Cells.TryGetValue(code, out var cell) || cell.Reading.Imported),
             MinutesKept = minutes.Count > 0 && outlet.Medium == Medium.Air,
             Days = days.Where(day => day.Key.Item2 == code && Judged(day.Value) is not null)
@@ -174,7 +174,7 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
         };
     }
 
-    // The greatest value the hour held before: the first sent one is the one that may have exceeded.
+    // The highest value in earlier revisions of the hour, because the value first sent may have exceeded the limit.
     private decimal? Earlier(string mn, DateTime at, string code, decimal? now, Func<FactorReading, decimal?> judged) =>
         readings
             .Revisions(mn, PeriodKind.Hour, BeijingTime.InstantOf(at))
@@ -225,7 +225,7 @@ internal sealed class GatherSeries(IReadings readings, ImportedReadings imported
         return rows;
     }
 
-    // Loggers of record first: what they sent stands.
+    // Loggers of record come first, so their values take precedence.
     private IEnumerable<(Station Station, Reading Reading, StationBinding Binding)> ReadingsOf(
         IReadOnlyList<Station> mine,
         string outletId,

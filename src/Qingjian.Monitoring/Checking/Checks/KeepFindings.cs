@@ -6,14 +6,14 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>Stores what the checks found of one outlet. A hit whose window touches a finding of the same check and factor makes that one grow; what a
-/// look over the same hours no longer finds is kept and said to be gone. Looking twice changes nothing.</summary>
+/// <summary>Stores the hits of the checks for one outlet. A hit whose window touches a finding of the same check and factor extends that finding; a finding
+/// that a repeated check of the same hours no longer produces remains stored and is marked as gone. Repeating a check changes nothing.</summary>
 internal sealed class KeepFindings(MonitoringDb db, Rulebook book, LiveSignals live)
 {
     /// <param name="outlet">The outlet.</param>
     /// <param name="hits">What was found now.</param>
     /// <param name="rule">The settings used.</param>
-    /// <param name="from">Findings that begin at or after this hour (Beijing clock) must be found again, or are gone; null lets all stand.</param>
+    /// <param name="from">Findings that begin at or after this hour (Beijing clock) are marked as gone unless found again; null marks none as gone.</param>
     /// <param name="until">End of what was looked at.</param>
     /// <param name="codes">Checks that were made.</param>
     /// <param name="ct">Cancels.</param>
@@ -40,7 +40,7 @@ internal sealed class KeepFindings(MonitoringDb db, Rulebook book, LiveSignals l
                 .FirstOrDefault(finding =>
                     finding.Code == hit.Code
                     && finding.Factor == hit.Factor
-                    // Setting a weak beginning aside does not hide what it grows into.
+                    // A weak finding that was set aside must not hide a later, stronger continuation.
                     && !(end > finding.SetAsideAt && (hit.Score > finding.Score + UsualHits.Wavers || UsualHits.IsDeeper(hit.FellTo, finding.FellTo)))
                     && (hit.Code == RunBalances.Code ? IsSameDay(finding, hit, start, end) : finding.FromAt <= end && finding.ToAt >= start)
                 );
@@ -84,7 +84,7 @@ internal sealed class KeepFindings(MonitoringDb db, Rulebook book, LiveSignals l
         return fresh + changed;
     }
 
-    // A balance is of its own day: it never grows into the next, and one that comes out otherwise is another finding.
+    // A balance finding covers only its own day: it never extends into the next, and a different result is a new finding.
     private static bool IsSameDay(CheckFinding known, PatternHit hit, DateTimeOffset start, DateTimeOffset end) =>
         known.FromAt == start && known.ToAt == end && known.GoneAt is null && known.Say == hit.Say;
 

@@ -3,10 +3,10 @@ using Qingjian.Judgement.Patterns;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>模型库: the patterns of the catalogue, with how each looks and what else than dishonesty it may have seen.</summary>
+/// <summary>模型库: the patterns of the catalogue, each with its method and its possible innocent causes.</summary>
 internal static class ListModels
 {
-    /// <param name="Family">Chinese: what it holds the hours against.</param>
+    /// <param name="Family">In Chinese: what the model compares the hour values with.</param>
     /// <param name="Innocent">Innocent causes.</param>
     /// <param name="Versions">Oldest first.</param>
     internal sealed record Model(

@@ -4,18 +4,18 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>A day on which an outlet followed another, and the firm that maintains both.</summary>
+/// <summary>A day on which an outlet's curve followed that of another outlet, and the firm that maintains both.</summary>
 internal sealed record FirmTwin(Twin Twin, string Firm, SourceOutlet Other);
 
-/// <summary>The checks that only the bureau makes, because they hold an outlet against inspections (P25) and against other enterprises (P28).</summary>
+/// <summary>The checks that only the bureau makes, because they compare an outlet with inspections (P25) and with other enterprises (P28).</summary>
 internal sealed class LookAcross(GatherSeries gather, ISources sources, IEntries entries, IThirdParties bodies, IInspectionTimes inspections)
 {
-    /// <summary>Left out of an enterprise's own check.</summary>
+    /// <summary>The codes of these checks, which are left out of an enterprise's self-check.</summary>
     public static readonly IReadOnlyList<string> Codes = [Visits.Inspected, Twins.Code];
 
     private const string Maintenance = "自动监控运维";
 
-    // A night asks for the same firms and curves once for each of their outlets.
+    // Cached, because the nightly run needs the same firms and curves for each of their outlets.
     private readonly Dictionary<DateOnly, List<Firm>> firms = [];
     private readonly Dictionary<(string OutletId, DateTime Until), (int Days, IReadOnlyList<Curve> Curves)> curves = [];
 
@@ -34,7 +34,7 @@ internal sealed class LookAcross(GatherSeries gather, ISources sources, IEntries
             );
             hits.AddRange(Visits.AtInspections(gathered.Factors, [.. visits], from, rule));
         }
-        // Whoever may read the finding may know the enterprises of its own county, and perhaps no others.
+        // A reader of the finding may be allowed to know only the enterprises of its county, so others are not named.
         if (rule.Find(Twins.Code) is { } pattern)
             foreach (var (twin, firm, other) in await TwinsOf(gathered, from, until, pattern, ct))
                 hits.Add(Twins.Hit(twin, firm, other.Division == gathered.Outlet.Division ? other.EnterpriseName : "其他区县一家企业", pattern));

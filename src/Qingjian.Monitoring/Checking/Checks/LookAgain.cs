@@ -4,31 +4,32 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>Reckons a finding anew, by some version and the data as they are now. It needs the sight of the house, as the night had it; whoever
-/// calls it has made sure that the reader may see the finding.</summary>
+/// <summary>Recomputes a finding, by a given version and the data as they are now. This needs the system user's access, as the nightly run had; the calling
+/// code has made sure that the reader may see the finding.</summary>
 internal sealed class LookAgain(MonitoringDb db, ISources sources, GatherSeries gather, LookAtOutlet look, LookAcross across, Rulebook book)
 {
-    /// <summary>Days that one look covers: before them the history that is read would be too short to learn from.</summary>
+    /// <summary>The most days that one run covers; for earlier days the loaded history would be too short to learn from.</summary>
     public const int MaxDays = 31;
 
-    /// <summary>The version that found it; null when that is no longer in the house.</summary>
+    /// <summary>The rule version that produced the finding; null when the installation no longer has that version.</summary>
     public static PatternRule? RuleOf(CheckFinding finding, Rulebook book) =>
         book.PatternVersions.FirstOrDefault(version => version.Rule.Digest == finding.RuleDigest);
 
-    /// <summary>Whether the night's look over hours found it. P02 and P07 are looked for in minutes too, and then say so.</summary>
+    /// <summary>Whether the nightly check of hour values produced the finding. P02 and P07 are also checked in minute values, and the finding's text then says
+    /// so.</summary>
     public static bool CanReplay(CheckFinding finding, Rulebook book) =>
         RuleOf(finding, book) is not null
         && CheckHours.Makes(finding.Code)
         && !(finding.Code is "P02" or "P07" && finding.Say.Contains("分钟", StringComparison.Ordinal));
 
-    /// <summary>Whether two hits are of one check and factor, and share an hour. A hit of several factors meets that of each.</summary>
+    /// <summary>Whether two hits have the same check and factor and share an hour. A hit of several factors matches a hit of any single factor.</summary>
     public static bool Meet(PatternHit one, PatternHit other) =>
         one.Code == other.Code
         && (one.Factor == other.Factor || one.Factor.Length == 0 || other.Factor.Length == 0)
         && one.From < other.To
         && one.To > other.From;
 
-    /// <summary>What its check finds of its factor in its hours, under some version.</summary>
+    /// <summary>The hits that the finding's check produces for its factor and hours under a given rule version.</summary>
     public async Task<List<PatternHit>> Hits(CheckFinding finding, PatternRule rule, CancellationToken ct)
     {
         var was = finding.AsHit();
@@ -56,7 +57,7 @@ internal sealed class LookAgain(MonitoringDb db, ISources sources, GatherSeries 
         return asked.Count > 0 || gathered.Factors.Any(factor => factor.Hours.Any(hour => hour.Start >= from && hour.Value is not null)) ? asked : null;
     }
 
-    /// <summary>What its model saw; null for checks that have no picture of their own.</summary>
+    /// <summary>The picture of what the finding's model saw; null for checks that have no picture of their own.</summary>
     /// <param name="finding">The finding.</param>
     /// <param name="readers">Sources as the reader sees them: another enterprise is named only to who may know it.</param>
     /// <param name="ct">Cancels.</param>

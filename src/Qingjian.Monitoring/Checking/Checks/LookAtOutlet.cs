@@ -5,7 +5,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>All checks of hours over one outlet: its series, and what the house knows beside them.</summary>
+/// <summary>All checks of hours over one outlet: its series, and what the program knows besides them.</summary>
 internal sealed class LookAtOutlet(GatherSeries gather, GatherBeside beside, GatherPower power, ReadOutages outages)
 {
     private ExcusedHours? excused;
@@ -16,7 +16,7 @@ internal sealed class LookAtOutlet(GatherSeries gather, GatherBeside beside, Gat
     /// <param name="stops">Accepted marks that say stopped.</param>
     /// <param name="rule">The settings in force.</param>
     /// <param name="ct">Cancels.</param>
-    /// <returns>What was looked at and what was found, faults of several factors at once said once.</returns>
+    /// <returns>The checked series and the hits; a fault of several factors at once is reported once.</returns>
     public async Task<(GatheredOutlet Gathered, IReadOnlyList<PatternHit> Hits)> Over(
         OutletDuties duties,
         DateTime from,

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Checking.Checks;
 /// <summary>Keeps the checks from blaming a plant for what was missing or late in an outage of the platform.</summary>
 internal static class OutagesInSeries
 {
-    /// <summary>Whether an outage lies in the hour from a moment of the Beijing clock.</summary>
+    /// <summary>Whether an outage overlaps the hour that starts at the given Beijing clock time.</summary>
     public static bool Touches(this ExcusedHours excused, DateTime from) => excused.Within(from, TimeSpan.FromHours(1)) > TimeSpan.Zero;
 
     /// <summary>The series with its excused hours marked, and with the time of outages taken out of each delay.</summary>

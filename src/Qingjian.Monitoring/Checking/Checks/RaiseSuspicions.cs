@@ -8,8 +8,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>When the findings of an outlet and cause weigh as much as the rule says, tells enforcement once, with the table of evidence. A clue for a
-/// person, never a violation by itself.</summary>
+/// <summary>When the findings of one outlet and cause reach the rule's score threshold, notifies enforcement once, with the table of evidence. The result is a
+/// clue for a person, never a violation by itself.</summary>
 internal sealed class RaiseSuspicions(MonitoringDb db, GatherMorning gather, Rulebook book, FileStore files, IImportedReadings imported, LiveSignals live)
 {
     private const long LargestFile = 20L * 1024 * 1024;
@@ -39,7 +39,7 @@ internal sealed class RaiseSuspicions(MonitoringDb db, GatherMorning gather, Rul
                 matter is { Paused: false, Stage: not (MorningStage.Clue or MorningStage.Normal) } && !matter.Findings.TrueForAll(f => takenBack.Contains(f.Id))
             )
             .MaxBy(matter => matter.Scored.Score);
-        // An import may bring weeks of the past at once, and may be taken back. A person makes the clue, from the morning list.
+        // An import may add weeks of past data at once and may be withdrawn, so in that case a person creates the clue from the morning list.
         if (
             due is not null
             && (
@@ -49,8 +49,8 @@ internal sealed class RaiseSuspicions(MonitoringDb db, GatherMorning gather, Rul
             await Tell(outlet, due, null, null, ct);
     }
 
-    /// <summary>Makes a clue of a matter, whatever it weighs.</summary>
-    /// <param name="person">Who decided so; null where the score did.</param>
+    /// <summary>Creates a clue from a matter, whatever its score.</summary>
+    /// <param name="person">The person who decided; null where the score triggered the clue.</param>
     /// <param name="advice">What he advises the officers.</param>
     public async Task Tell(SourceOutlet outlet, GatheredMatter matter, string? person, string? advice, CancellationToken ct)
     {
@@ -63,7 +63,7 @@ internal sealed class RaiseSuspicions(MonitoringDb db, GatherMorning gather, Rul
             + (string.IsNullOrWhiteSpace(advice) ? "" : $"核查建议：{advice.Trim().TrimEnd('。')}。")
             + "这是线索，不是违法结论，请现场核实。";
         using var sheet = EvidenceSheet.Write(outlet, found, rule, matter.Scored, now);
-        // The office only: the enterprise hears of a clue when somebody comes.
+        // The file is for the bureau only: the enterprise learns of a clue only when officers visit.
         var file = (
             await files.Save(
                 sheet,
@@ -126,7 +126,8 @@ internal sealed class RaiseSuspicions(MonitoringDb db, GatherMorning gather, Rul
         live.Raise("findings");
     }
 
-    // Versions without causes did not tell a rise from a fall. What only they found must also reach a clue by their own score.
+    // Rule versions without causes did not distinguish a rise from a fall. A matter found only by such versions must also reach the clue threshold under their
+    // own scoring.
     private bool HoldsByItsOwnVersion(GatheredMatter matter) =>
         matter.Findings.Exists(f => LookAgain.RuleOf(f, book) is not { Scoring: null } old || old.Combined(matter.Scored.Hits) >= old.ClueFrom);
 

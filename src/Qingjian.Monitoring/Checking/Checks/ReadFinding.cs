@@ -4,7 +4,7 @@ using Qingjian.Judgement.Patterns.Scoring;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>One finding: what was measured, what it was held against, how it adds to the score of its outlet, and what else was found there.</summary>
+/// <summary>One finding: what was measured, what it was compared with, how it adds to the score of its outlet, and the other findings there.</summary>
 internal static class ReadFinding
 {
     /// <param name="Part">Weight × score: what it adds by itself.</param>
@@ -21,7 +21,7 @@ internal static class ReadFinding
         bool Counted
     );
 
-    /// <param name="ToldAt">When the outlet was told to enforcement; null when it was not.</param>
+    /// <param name="ToldAt">When the outlet was reported to enforcement; null when it was not.</param>
     /// <param name="FileId">Table of evidence.</param>
     internal sealed record Told(DateTimeOffset ToldAt, decimal Score, string? FileId);
 
@@ -67,13 +67,13 @@ internal static class ReadFinding
         /// <summary>Why the findings of its cause have that combined score; empty in versions without causes.</summary>
         public required IReadOnlyList<string> Reasons { get; init; }
 
-        /// <summary>How its check looks, Chinese.</summary>
+        /// <summary>The method of the check, in Chinese.</summary>
         public required string Method { get; init; }
 
-        /// <summary>What else than dishonesty leads to such a finding.</summary>
+        /// <summary>Innocent causes that can lead to such a finding.</summary>
         public required IReadOnlyList<string> Innocent { get; init; }
 
-        /// <summary>First day of data of the version that found it; null when that is no longer in the house.</summary>
+        /// <summary>First day of data of the rule version that produced the finding; null when the installation no longer has that version.</summary>
         public DateOnly? RuleSince { get; init; }
         public required bool MayReplay { get; init; }
     }

@@ -109,7 +109,7 @@ internal static class SetAsideFinding
         live.Raise("findings");
     }
 
-    /// <summary>Pure: what is wrong; null when nothing is.</summary>
+    /// <summary>Validates the request without side effects. Returns null when it is valid.</summary>
     internal static Refusal? Fault(CheckFinding finding, string? reason, bool aside)
     {
         if (aside && finding.SetAsideAt is not null)

@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Undo;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>A result stays while a finding counts that compared the automatic value with it.</summary>
+/// <summary>An imported manual result cannot be undone while a valid finding compares the automatic value with it.</summary>
 internal sealed class UndoResults(MonitoringDb db) : UndoRule
 {
     private const string Compared = "P21";

@@ -6,8 +6,8 @@ using Qingjian.Monitoring.Judging.Exceedance;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>Reasons of verdicts in the catalogue. Hours and days are held against limits and validity as they stand on the day; furnaces, marking and spans of
-/// days have law files of their own, whose versions are those of the check.</summary>
+/// <summary>The catalogue entries for the reasons of verdicts. Hours and days are judged by the limits and validity rules in force on the day; furnaces,
+/// marking and spans of days have law files of their own, whose versions are the versions of the check.</summary>
 internal static class VerdictEntries
 {
     public static IEnumerable<CheckEntry> Of(Rulebook book) =>

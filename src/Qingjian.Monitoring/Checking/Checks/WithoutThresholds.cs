@@ -3,7 +3,8 @@ using Qingjian.Monitoring.Judging.Rules;
 
 namespace Qingjian.Monitoring.Checking.Checks;
 
-/// <summary>A check as those read it whom it watches: what it means and what to do, without the numbers under which they could stay.</summary>
+/// <summary>Redacts a check for the enterprises it monitors: they see what it means and what to do, but not the thresholds, which they could otherwise stay
+/// just below.</summary>
 internal static partial class WithoutThresholds
 {
     public const string Withheld = "不公开";
@@ -17,7 +18,7 @@ internal static partial class WithoutThresholds
                 Versions = [.. entry.Versions.Select(version => version with { Digest = null, Thresholds = Withheld })],
             };
 
-    /// <summary>What a check means. The numbers of a published standard stay; those that the bureau chose go.</summary>
+    /// <summary>The meaning of a check. The numbers of a published standard remain; those that the bureau chose are removed.</summary>
     public static string Meaning(string means, string source) =>
         Published().IsMatch(source) ? means : Amount().Replace(Share().Replace(means, "一定比例"), "若干");
 
@@ -27,7 +28,7 @@ internal static partial class WithoutThresholds
     [GeneratedRegex(@"\d+(\.\d+)?\s*[%％]")]
     private static partial Regex Share();
 
-    // 同一小时 and its kin count nothing.
+    // 同一小时 and similar phrases state no amount, so they are not matched.
     [GeneratedRegex(@"\d+(\.\d+)?|(?<![同某有每])[半一两二三四五六七八九十]+(?=倍|周|小时|分钟|个末位|天以上)")]
     private static partial Regex Amount();
 }

@@ -15,7 +15,7 @@ internal sealed class CompareClues(ModelHits hits, LookTwice twice, ISources sou
         return (compared.Count, [.. compared.OfType<DraftDifference>()]);
     }
 
-    // Null for each that both sides raise.
+    // The list contains null for each clue that both rules raise.
     private async Task<List<DraftDifference?>> Clues(DraftTrial trial, PatternRule present, PatternRule drafted, CancellationToken ct)
     {
         var compared = new List<DraftDifference?>();

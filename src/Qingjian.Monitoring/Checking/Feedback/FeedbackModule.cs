@@ -5,7 +5,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Feedback;
 
-/// <summary>The findings as other rooms learn from them, and the way back into the rule.</summary>
+/// <summary>The findings as other modules learn from them, and the feedback into the rule.</summary>
 internal static class FeedbackModule
 {
     public static IServiceCollection AddFeedback(this IServiceCollection services) =>

@@ -2,7 +2,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Feedback;
 
-/// <summary>Tells those who read clues at whom the patterns of anomaly hit. All hits of one check at one enterprise have the same path: their list.</summary>
+/// <summary>Reports to readers of clues which enterprises the anomaly patterns hit. All hits of one check at one enterprise link to the same path, that of
+/// their list.</summary>
 internal sealed class HitConduct(MonitoringDb db) : IConduct
 {
     public async Task<IReadOnlyList<Deed>> Of(string kind, IReadOnlyCollection<string>? enterpriseIds, DateOnly from, DateOnly to, CancellationToken ct)

@@ -7,10 +7,10 @@ namespace Qingjian.Monitoring.Checking.Feedback;
 /// <summary>Checks past days of an outlet under two rules. Both run on the data as they are now, so only the rules make a difference.</summary>
 internal sealed class LookTwice(LookAgain again, TimeProvider clock)
 {
-    // These pool all that one look covers, or judge only its end.
+    // These checks pool all the days that one run covers, or judge only the end of that period.
     private static readonly string[] Daily = ["P05", "P11", "P14", "P23", "P24"];
 
-    /// <summary>Whether a check needs one look for each day to see what the nights saw.</summary>
+    /// <summary>Whether a check must be run day by day to reproduce the nightly results.</summary>
     public static bool DayByDay(string code) => Daily.Contains(code);
 
     /// <summary>The monitored outlets of an area, always in the same order.</summary>
@@ -21,14 +21,14 @@ internal sealed class LookTwice(LookAgain again, TimeProvider clock)
                 .OrderBy(duties => duties.Outlet.Id, StringComparer.Ordinal),
         ];
 
-    /// <summary>The last so many days of a stretch that are over; the first lies after the last where none is.</summary>
+    /// <summary>The last completed days of a period, up to the given number. First is after Last when no day is completed.</summary>
     public (DateOnly First, DateOnly Last) Days(DateOnly from, DateOnly to, int max)
     {
         var last = new[] { to, BeijingTime.DayOf(clock.GetUtcNow()).AddDays(-1) }.Min();
         return (new[] { from, last.AddDays(1 - max) }.Max(), last);
     }
 
-    /// <summary>The hits of some checks under either rule. One whose window only grows or shrinks is kept.</summary>
+    /// <summary>The hits of the given checks under both rules. A hit whose window only grows or shrinks counts as kept.</summary>
     /// <returns>Null where the outlet has no values in those days.</returns>
     public async Task<List<(PatternHit Hit, ClueFate Fate)>?> Over(
         OutletDuties duties,

@@ -8,7 +8,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Feedback;
 
-/// <summary>Answers other rooms from the findings.</summary>
+/// <summary>Answers other modules' queries from the findings.</summary>
 internal sealed class ModelHits(MonitoringDb db, ISources sources, UnvisitedMatters unvisited) : IModelHits
 {
     private const int AtOnce = 2_000;
@@ -53,7 +53,7 @@ internal sealed class ModelHits(MonitoringDb db, ISources sources, UnvisitedMatt
         return await WholePast(division, from, to, rule, ct);
     }
 
-    /// <summary>The same however many they are, for work that nobody waits for.</summary>
+    /// <summary>Loads the past hits without a limit on their number, for background work.</summary>
     public async Task<List<OutletPast>> WholePast(string division, DateOnly from, DateOnly to, PatternRule rule, CancellationToken ct)
     {
         var (since, until) = (BeijingTime.StartOf(from), BeijingTime.StartOf(to.AddDays(1)));
@@ -86,7 +86,7 @@ internal sealed class ModelHits(MonitoringDb db, ISources sources, UnvisitedMatt
             var kind = new PatternHit(hit.Code, hit.Factor, default, default, 0, 0, hit.Score, "") { Falls = hit.Falls };
             var usual = spells[GatheredMatter.KeyOf(outlet, rule.CauseOf(hit.Code).Code)]
                 .Where(spell => hit.To <= spell.Until() && spell.Usual.Covers(kind))
-                // A clue within its days shows that it ended early.
+                // A clue raised during the spell shows that the spell ended early.
                 .Where(spell => !told[outlet].Any(at => at > spell.DecidedAt && at < spell.Until()))
                 .Select(spell => spell.DecidedAt);
             var clued = made[outlet].Where(at => hit.To < at.AddDays(rule.ClueAgainDays));

@@ -4,8 +4,8 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Checking.Feedback;
 
-/// <summary>The numbers of a model that say how plain a deviation has to be. Windows and lengths of history are its method, and numbers that its description
-/// names would make that false: neither is tuned.</summary>
+/// <summary>The numbers of a model that say how pronounced a deviation has to be. Two kinds of number cannot be tuned: windows and lengths of history, which
+/// belong to the method, and numbers that the model's description quotes, which would make the description false.</summary>
 internal static class OwnThresholds
 {
     private static readonly (decimal Least, decimal Most, int Decimals, (string Name, string Codes)[] Numbers)[] Kinds =
@@ -44,7 +44,7 @@ internal static class OwnThresholds
         (0.5m, 0.999m, 3, [("correlation", "P07 P28 P38")]),
     ];
 
-    /// <summary>Of one check, each with its name in the law file.</summary>
+    /// <summary>The tunable thresholds of one check, each with its name in the law file.</summary>
     public static IEnumerable<(string Name, ModelThreshold Threshold)> Of(Pattern check) =>
         from kind in Kinds
         from number in kind.Numbers
@@ -52,7 +52,7 @@ internal static class OwnThresholds
         let key = $"{check.Code}.{number.Name}"
         select (number.Name, new ModelThreshold(key, CheckWords.OfNumber(number.Name), check[number.Name], kind.Least, kind.Most, kind.Decimals));
 
-    /// <summary>Those that another version of the same checks sets otherwise.</summary>
+    /// <summary>The thresholds whose values differ in another version of the same checks.</summary>
     public static IEnumerable<(Pattern Check, string Name, ModelThreshold Was, decimal Now)> Changed(PatternRule was, PatternRule tuned) =>
         from check in was.Patterns.Values
         from own in Of(check)
@@ -61,7 +61,7 @@ internal static class OwnThresholds
         where now != own.Threshold.Value
         select (check, own.Name, own.Threshold, now);
 
-    /// <summary>A rule with other thresholds; refused where one is out of its range, or is none.</summary>
+    /// <summary>Returns the rule with the given thresholds, or a refusal if one is out of its range or unknown.</summary>
     public static Outcome<PatternRule> Set(PatternRule rule, IReadOnlyDictionary<string, decimal>? thresholds)
     {
         var patterns = rule.Patterns.ToDictionary(StringComparer.Ordinal);

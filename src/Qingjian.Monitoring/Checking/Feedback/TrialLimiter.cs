@@ -9,7 +9,7 @@ internal sealed class TrialLimiter : IDisposable
 
     private readonly ConcurrencyLimiter turns = new(new() { PermitLimit = 1, QueueLimit = MaxWaiting });
 
-    /// <summary>Waits for the turn; it is not acquired where too many wait already.</summary>
+    /// <summary>Waits for a slot; none is acquired where too many wait already.</summary>
     public ValueTask<RateLimitLease> Take(CancellationToken ct) => turns.AcquireAsync(1, ct);
 
     public void Dispose() => turns.Dispose();

@@ -6,11 +6,11 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Feedback;
 
-/// <summary>Runs a model again under other thresholds: over its findings, which tell what would be lost, and over a sample of all outlets, which tells what
-/// would be added. The caller's sight chooses both; the house's reckons them, as in the night.</summary>
+/// <summary>Runs a model again under other thresholds: over its findings, which show what would be lost, and over a sample of all outlets, which shows what
+/// would be added. Both are selected with the caller's access, and computed with the system user's, as in the nightly run.</summary>
 internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook book, TrialLimiter turns, IServiceScopeFactory scopes) : IModelThresholds
 {
-    // Somebody waits for the answer. The trial of a draft looks at every outlet.
+    // These limits are low because a user waits for the answer. The trial of a draft covers every outlet.
     private const int MaxFindings = 50,
         MaxOutlets = 60,
         MaxOutletsDayByDay = 15,
@@ -41,7 +41,7 @@ internal sealed class TryThresholds(MonitoringDb db, ISources sources, Rulebook 
         var (outlets, past) = (await sources.Outlets([.. findings.Select(finding => finding.OutletId).Distinct()], ct), new List<TriedHit>());
         foreach (var finding in findings.Where(finding => outlets.ContainsKey(finding.OutletId)))
         {
-            // What the thresholds in force no longer find either is not lost by these.
+            // A finding that the thresholds in force no longer produce either does not count as lost under the new thresholds.
             var fate = (await again.Hits(finding, tuned, ct)).Count > 0 ? ClueFate.Kept : ClueFate.Lost;
             if (fate is ClueFate.Kept || (await again.Hits(finding, present, ct)).Count > 0)
                 past.Add(new(outlets[finding.OutletId], finding.Factor, finding.FactorName, finding.FromAt, finding.Say, fate, finding.Id));

@@ -6,14 +6,14 @@ using Qingjian.Monitoring.Judging.Rules.Drafts;
 
 namespace Qingjian.Monitoring.Checking.Feedback;
 
-/// <summary>起草调整: other weights, thresholds of models, or score from which a clue is raised become a draft of the whole law file of patterns. The house
-/// writes the file, so nothing else in it can differ; the legal desk tries it and puts it in force as any draft.</summary>
+/// <summary>起草调整: other weights, thresholds of models, or score from which a clue is raised become a draft of the whole law file of patterns. The program
+/// writes the file, so nothing else in it can differ; the legal office tries it and puts it in force like any draft.</summary>
 internal static class TuneModels
 {
     private static readonly JsonSerializerOptions Readable = new() { WriteIndented = true, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <param name="Weights">By code of the check; those that are not named stay.</param>
-    /// <param name="Thresholds">The same, by code and name, such as <c>P31.evidence</c>.</param>
+    /// <param name="Thresholds">By code of the check and name of the threshold, such as <c>P31.evidence</c>; those that are not named stay.</param>
     /// <param name="Budget">Groundless clues per 100 outlets and month, from which the score of a clue follows.</param>
     internal sealed record Request(
         [FormField("施行日期", Hint = "自这一天的数据起按新的设置；以前的线索不变")] DateOnly InForceFrom,
@@ -27,7 +27,7 @@ internal static class TuneModels
     public static async Task<Outcome<ProposeDraft.Proposed>> Handle([Validated] Request request, MonitoringDb db, LawInForce law, Workflow<RuleDraft> workflow, CancellationToken ct)
     {
         var (today, newest) = (db.Today, law.Book.PatternVersions[^1]);
-        // Each version gives the whole rule anew, so one that came between two others, or beside a second draft, would be undone unseen.
+        // Each version restates the whole rule, so a version dated between two others, or drafted alongside a second draft, would be silently overwritten.
         if (new[] { today, newest.Rule.InForceFrom }.Max() is var last && request.InForceFrom <= last)
             return Refusal.OfField("in-force-from", "inForceFrom", $"施行日期要晚于{last:yyyy-MM-dd}，请改正。");
         if (await db.Set<RuleDraft>().AnyAsync(draft => draft.Kind == IClueTrial.Kind && draft.State == DraftState.Draft, ct))
@@ -88,7 +88,7 @@ internal static class TuneModels
         {
             bool IsIts(JsonNode? item) => item!["code"]!.GetValue<string>() == check.Code;
             file["patterns"]!.AsArray().Single(IsIts)![name] = own.Decimals == 0 ? (int)now : (JsonNode)now.ToString("0.###", CultureInfo.InvariantCulture);
-            // They were worked out for the old threshold.
+            // The check's examples were calculated for the old threshold, so they are removed.
             file["examples"]?.AsArray().RemoveAll(IsIts);
         }
         return file.ToJsonString(Readable);

@@ -8,7 +8,7 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Checking.Feedback;
 
-/// <summary>Scores for 检查排序 what neither a visit nor a decision of 属正常 has answered.</summary>
+/// <summary>Scores, for 检查排序, the matters that have been neither followed by a visit nor decided as 属正常.</summary>
 internal sealed class UnvisitedMatters(MonitoringDb db, Rulebook book, GatherMorning gather)
 {
     public async Task<IReadOnlyList<UnvisitedMatter>> Of(
@@ -40,7 +40,7 @@ internal sealed class UnvisitedMatters(MonitoringDb db, Rulebook book, GatherMor
         ];
     }
 
-    // A hit speaks for a visit longer than it counts for a score, so the matter is taken on the day when it scored highest.
+    // A hit justifies a visit for longer than it counts towards a score, so the matter is scored on the day when it scored highest.
     private static UnvisitedMatter AtItsGravest(List<CheckFinding> found, PatternRule rule)
     {
         var (score, known) = (

@@ -2,11 +2,11 @@ using System.Collections.Frozen;
 
 namespace Qingjian.Monitoring.Checking.Interventions;
 
-/// <summary>Which acts of the audit trail are hands on data, and how grave they are.</summary>
+/// <summary>Which actions in the audit log are interventions in data, and how serious they are.</summary>
 /// <param name="Kind">Kind of trace.</param>
 /// <param name="Risk">How far it may change what is punished.</param>
-/// <param name="Before">What held before, in words; null shows the digest of the rows.</param>
-/// <param name="After">What holds since; null shows the digest of the rows.</param>
+/// <param name="Before">The state before the action, in words; null shows the digest of the rows.</param>
+/// <param name="After">The state after the action; null shows the digest of the rows.</param>
 internal sealed record ActTrace(InterventionKind Kind, InterventionRisk Risk, string? Before = null, string? After = null)
 {
     public static readonly FrozenDictionary<string, ActTrace> Known = new Dictionary<string, ActTrace>(StringComparer.Ordinal)

@@ -1,9 +1,9 @@
 namespace Qingjian.Monitoring.Checking.Interventions;
 
-/// <summary>What kind of hand was laid on data.</summary>
+/// <summary>The kind of intervention in data.</summary>
 internal enum InterventionKind
 {
-    /// <summary>人工审核: a value was said to count, or not to.</summary>
+    /// <summary>人工审核: a value was declared valid or invalid.</summary>
     [Label("人工审核")]
     Review = 1,
 
@@ -52,7 +52,7 @@ internal enum InterventionKind
     Ledger = 12,
 }
 
-/// <summary>How far a hand may change what is punished.</summary>
+/// <summary>How far an intervention may change what is punished.</summary>
 internal enum InterventionRisk
 {
     /// <summary>低.</summary>
@@ -68,13 +68,14 @@ internal enum InterventionRisk
     High = 3,
 }
 
-/// <summary>One trace. Made from what is kept elsewhere (decisions, histories, revisions, the audit trail) and so cannot be edited.</summary>
-/// <param name="Id">Kind and number of what it was made from.</param>
+/// <summary>One trace of an intervention. Made from what is stored elsewhere (decisions, histories, revisions, the audit log) and so cannot be
+/// edited.</summary>
+/// <param name="Id">The kind and number of the record from which the trace was built.</param>
 /// <param name="Person">Name, or the logger.</param>
 /// <param name="EnterpriseName">Null where no enterprise is concerned.</param>
 /// <param name="DataFrom">Beginning of the data concerned; null where no stretch is.</param>
-/// <param name="Before">What held before, in words or as a digest.</param>
-/// <param name="After">What holds since.</param>
+/// <param name="Before">The state before, in words or as a digest.</param>
+/// <param name="After">The state afterwards.</param>
 /// <param name="ObjectType">Object in the evidence log.</param>
 /// <param name="Path">Page that tells more.</param>
 internal sealed record Intervention(
@@ -100,8 +101,8 @@ internal sealed record Intervention(
     string? Path
 );
 
-/// <summary>The stretch of time and nothing else: each reader is scoped by its own rows.</summary>
-/// <param name="From">First instant of the acts.</param>
+/// <summary>The period to read. It is the only filter, because each reader class restricts its own rows to the caller's scope.</summary>
+/// <param name="From">First instant of the actions.</param>
 /// <param name="Until">Exclusive.</param>
 internal sealed record InterventionPeriod(DateTimeOffset From, DateTimeOffset Until);
 

@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Checking.Interventions;
 
-/// <summary>干预留痕: every hand on data in one list, by risk. There is no act that changes a trace.</summary>
+/// <summary>干预留痕: every intervention in data in one list, by risk. No action changes a trace.</summary>
 internal static class ListInterventions
 {
     private const int UsualDays = 30;
@@ -39,7 +39,7 @@ internal static class ListInterventions
         ToRows = View,
         Texts = [i => i.What, i => i.Person, i => i.EnterpriseName, i => i.OutletName, i => i.Reason],
         County = i => i.Division,
-        // By risk first: the gravest of the newest.
+        // Sorted by risk first, and newest first within each risk.
         Sort = "-risk",
         OnlyOwnOrders = true,
         Orders =

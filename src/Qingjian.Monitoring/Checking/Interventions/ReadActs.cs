@@ -4,12 +4,13 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Interventions;
 
-/// <summary>Hands on data that the audit trail keeps: releases, rules, settings, commands. Who may see an act follows from its object.</summary>
+/// <summary>Interventions in data that the audit log records: releases, rules, settings, commands. Who may see an audit record follows from its
+/// object.</summary>
 internal sealed class ReadActs(MonitoringDb db, VisibleStations stations, ISources sources)
 {
     private const int Max = 50_000;
 
-    /// <summary>What an act is about, as far as the caller may see it.</summary>
+    /// <summary>What an audit record is about, as far as the caller may see it.</summary>
     private sealed record About(string? EnterpriseId, string? EnterpriseName, string Division, string? OutletId, string? OutletName, string? Path);
 
     public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken ct)
@@ -49,11 +50,11 @@ internal sealed class ReadActs(MonitoringDb db, VisibleStations stations, ISourc
                 "order" => orders.TryGetValue(row.ObjectId, out var order)
                     ? new(order.EnterpriseId, order.EnterpriseName, order.Division, order.OutletId, order.OutletName, $"/orders/{order.Id}")
                     : null,
-                // The law is everybody's.
+                // Rules are visible to everybody.
                 "rule" => new(null, null, row.Division, null, null, $"/rules/{row.ObjectId}"),
                 "rule-draft" => new(null, null, row.Division, null, null, $"/rule-drafts/{row.ObjectId}"),
                 "calendar" => new(null, null, row.Division, null, null, "/calendar"),
-                // Bytes of an unknown sender have no area: the post that handled them decides.
+                // Bytes from an unknown sender have no area, so the area of the post that handled them decides who sees the record.
                 _ => row.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal) ? new(null, null, row.Division, null, null, null) : null,
             };
         return
@@ -100,6 +101,6 @@ internal sealed class ReadActs(MonitoringDb db, VisibleStations stations, ISourc
         );
     }
 
-    // The trail proves what changed without holding it.
+    // The audit log proves what changed without holding the content.
     private static string Digest(string? digest) => digest is null ? "没有记录" : $"登记内容摘要 {digest[..16]}…";
 }

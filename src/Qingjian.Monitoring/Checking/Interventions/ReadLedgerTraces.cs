@@ -2,7 +2,7 @@ using Qingjian.Monitoring.Checking.Ledgers;
 
 namespace Qingjian.Monitoring.Checking.Interventions;
 
-/// <summary>Corrections of ledgers: who put which figures in place of which, and why. A first entry takes nothing away and is no hand on data.</summary>
+/// <summary>Corrections of ledgers: who replaced which figures, and why. A first entry replaces nothing, so it is not an intervention.</summary>
 internal sealed class ReadLedgerTraces(MonitoringDb db)
 {
     public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken ct)

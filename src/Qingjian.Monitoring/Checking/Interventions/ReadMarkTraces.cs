@@ -3,13 +3,13 @@ using Qingjian.Monitoring.Judging.Marks;
 
 namespace Qingjian.Monitoring.Checking.Interventions;
 
-/// <summary>The history of marks: who said what of a stretch, who accepted it or did not.</summary>
+/// <summary>Reads the history of marks: who marked which period, and who accepted or refused the mark.</summary>
 internal sealed class ReadMarkTraces(MonitoringDb db)
 {
     public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken ct)
     {
         var (from, until) = (period.From, period.Until);
-        // What the house itself notes about a mark (a doubt as data came) is no hand of anybody.
+        // What the program itself notes about a mark (a doubt as data arrived) is nobody's intervention.
         var steps = await db
             .Steps.AsNoTracking()
             .Where(step => step.ObjectType == "mark" && step.At >= from && step.At < until && step.PersonId != "system")
@@ -17,7 +17,7 @@ internal sealed class ReadMarkTraces(MonitoringDb db)
             .ToListAsync(ct);
         var ids = steps.Select(step => step.ObjectId).Distinct().ToList();
         var marks = await db.Marks.AsNoTracking().Where(mark => ids.Contains(mark.Id)).ToDictionaryAsync(mark => mark.Id, ct);
-        // A mark of an answer takes effect with the answer, which the history of the order tells.
+        // A mark filed with the answer to an order takes effect with that answer, which is recorded in the history of the order.
         var answered = await db
             .Marks.AsNoTracking()
             .Where(mark => mark.OrderId != "" && mark.AcceptedBy != "" && mark.AcceptedAt >= from && mark.AcceptedAt < until && !ids.Contains(mark.Id))
@@ -86,7 +86,7 @@ internal sealed class ReadMarkTraces(MonitoringDb db)
         );
     }
 
-    // Accepting what the data speak against can make an exceedance vanish; a mark that only explains changes nothing.
+    // Accepting a mark that the data contradict can make an exceedance vanish; a mark that only explains changes nothing.
     private static InterventionRisk RiskOf(Step step, Mark mark) =>
         mark.Effect is null ? InterventionRisk.Low
         : step.Kind == "mark.accept"

@@ -6,7 +6,7 @@ using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Checking.Interventions;
 
-/// <summary>Decisions of a review: what the hour was judged before, and what the person said.</summary>
+/// <summary>Reads the decisions of manual reviews: the earlier verdict on the hour, and what the reviewer decided.</summary>
 internal sealed class ReadReviews(MonitoringDb db, ISources sources)
 {
     public async Task<List<Intervention>> Of(InterventionPeriod period, CancellationToken ct)

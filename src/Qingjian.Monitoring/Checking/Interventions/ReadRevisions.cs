@@ -10,7 +10,7 @@ namespace Qingjian.Monitoring.Checking.Interventions;
 /// <summary>Hours for which a logger sent another value or flag than before, from the revisions that the readings keep.</summary>
 internal sealed class ReadRevisions(MonitoringDb db, IReadings readings, VisibleStations stations)
 {
-    /// <summary>How far back data may lie that are corrected.</summary>
+    /// <summary>The greatest age, in days, of data whose revisions are considered.</summary>
     private const int OldestDays = 62;
     private const int FactorsSaid = 4;
 

@@ -73,7 +73,7 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
         return new Entered(row.Id, row.Version, $"已填报{row.Day:M月d日}的台账，与监测数据的衡算结果稍后在“物料衡算”中查看。");
     }
 
-    /// <summary>A row in place of another; null where there is none to correct.</summary>
+    /// <summary>Replaces a row with a corrected one. Returns null when there is no such row.</summary>
     public async Task<Outcome<Entered>?> Correct(string id, Correction request, CancellationToken ct)
     {
         if (
@@ -96,7 +96,7 @@ internal sealed class EnterLedger(MonitoringDb db, ISources sources, LiveSignals
         return new Entered(row.Id, row.Version, "已更正，原数值留存；该日的物料衡算随后重新进行。");
     }
 
-    /// <summary>Adds a first row of a day that was found good; the caller commits.</summary>
+    /// <summary>Adds the first row of a day, whose figures have already been validated. The caller commits.</summary>
     public (LedgerDay Row, AuditRecord Act) New(OutletDuties duties, LedgerFigures figures, string? note)
     {
         var row = Row(duties, figures, note);

@@ -5,13 +5,13 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Ledgers;
 
-/// <summary>A balance with what it found.</summary>
+/// <summary>A calculated balance with the hits that it produced.</summary>
 internal sealed record Weighed(SourceOutlet Outlet, BalanceDay Day, IReadOnlyList<PatternHit> Hits, PatternRule Rule);
 
 /// <summary>Makes the balances of a day from the ledger, the inlet and the amounts as they stand now.</summary>
 internal sealed class GatherBalances(MonitoringDb db, ISources sources, IReadings readings, Rulebook book)
 {
-    // L/s for an hour.
+    // Converts a mean flow in L/s into m³ per hour.
     private const decimal WaterHour = 3.6m;
     public static readonly string[] Factors = [Balances.SulfurDioxide, Balances.Demand, Balances.WaterFlow];
 
@@ -49,7 +49,7 @@ internal sealed class GatherBalances(MonitoringDb db, ISources sources, IReading
                 continue;
             var ledger = ledgers.GetValueOrDefault(outlet.Id);
             var inlet = inlets.GetValueOrDefault(outlet.Id) is { } mn ? InletOf(mn, day) : null;
-            // An inlet that says nothing all day is a matter of its line.
+            // An inlet that sends nothing all day is a connection problem, not a matter for the balance.
             if (ledger is null && inlet is { Demand.Count: 0, Water.Count: 0 })
                 continue;
             var (balance, missing) = WeighDay.Of(new(day, outlet.Medium, amounts[outlet.Id].ToDictionary(row => row.Factor), ledger, inlet), means);
@@ -59,7 +59,7 @@ internal sealed class GatherBalances(MonitoringDb db, ISources sources, IReading
         return found;
     }
 
-    /// <summary>What the balances of one outlet find over some days; keeps nothing.</summary>
+    /// <summary>The hits of the balances of one outlet over some days. Nothing is stored.</summary>
     public async Task<IReadOnlyList<PatternHit>> Hits(string outletId, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var hits = new List<PatternHit>();

@@ -3,7 +3,8 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Monitoring.Checking.Ledgers;
 
-/// <summary>生产台账 as a table of the enterprise: a row for each outlet and day. A day that is in already is corrected where its row says why.</summary>
+/// <summary>Imports 生产台账 from the enterprise's table, with a row for each outlet and day. A day that is already stored is corrected if its row gives a
+/// reason.</summary>
 internal sealed class ImportLedgers(MonitoringDb db, ISources sources, EnterLedger ledgers, LiveSignals live) : IImportKind
 {
     private const string Date = "日期",

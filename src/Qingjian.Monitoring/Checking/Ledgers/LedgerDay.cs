@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Checking.Ledgers;
 
-/// <summary>What went in on a day, as entered.</summary>
+/// <summary>The inputs of one day (coal or inlet water), as entered.</summary>
 /// <param name="CoalTonnes">燃煤量, t.</param>
 /// <param name="SulfurPercent">Total sulfur of the coal as received, mass fraction in %.</param>
 /// <param name="EfficiencyPercent">脱硫效率, %.</param>
@@ -32,7 +32,7 @@ internal sealed record LedgerFigures(
         value is { } known ? FormattableString.Invariant($"{name}{known:0.####}{unit}") : null;
 }
 
-/// <summary>台账 of one outlet and Beijing day. Never changed but for the moment a correction took its place.</summary>
+/// <summary>台账 of one outlet and Beijing day. A row never changes, except that SupersededAt is set when a correction replaces it.</summary>
 internal sealed class LedgerDay : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string Id { get; init; }
@@ -81,7 +81,7 @@ internal sealed class Inlet : IDivisionScoped, IOfEnterprise
     public DateTimeOffset? SupersededAt { get; set; }
 }
 
-/// <summary>What a balance came to.</summary>
+/// <summary>The result of a balance.</summary>
 internal enum BalanceState
 {
     /// <summary>不符: a finding (P19) says so.</summary>
@@ -97,7 +97,7 @@ internal enum BalanceState
     Unknown = 3,
 }
 
-/// <summary>物料衡算 of one outlet and day. Never changed but for the moment a newer one took its place.</summary>
+/// <summary>物料衡算 of one outlet and day. A row never changes, except that SupersededAt is set when a newer one replaces it.</summary>
 internal sealed partial class BalanceDay : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
@@ -110,7 +110,7 @@ internal sealed partial class BalanceDay : IDivisionScoped, IOfEnterprise
     public DateOnly Day { get; init; }
     public BalanceState State { get; init; }
 
-    /// <summary>SO2 that should have left, kg.</summary>
+    /// <summary>The expected SO2 emission, kg.</summary>
     public decimal? Expected { get; init; }
 
     /// <summary>SO2 emitted, measured and substituted, kg.</summary>
@@ -134,14 +134,14 @@ internal sealed partial class BalanceDay : IDivisionScoped, IOfEnterprise
 
     public bool SameAs(BalanceDay other) => (State, Say, LedgerId, Rule) == (other.State, other.Say, other.LedgerId, other.Rule);
 
-    /// <summary>The arithmetic; for enterprises without the range within which it passes.</summary>
+    /// <summary>The calculation in words. For enterprises the permitted range is removed.</summary>
     public string SayTo(Caller reader) => reader.KnowsThresholds ? Say : Range().Replace(Say, "");
 
     [GeneratedRegex(@"，(相符范围为[\d.]+至|不应超过)[\d.]+倍")]
     private static partial Regex Range();
 }
 
-/// <summary>How ledgers and balances lie in the tables.</summary>
+/// <summary>The table mapping of ledgers and balances.</summary>
 internal static class LedgerTables
 {
     public static void Map(ModelBuilder model)

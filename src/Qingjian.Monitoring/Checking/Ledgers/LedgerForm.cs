@@ -4,7 +4,7 @@ using Medium = Qingjian.Vocabulary.Medium;
 
 namespace Qingjian.Monitoring.Checking.Ledgers;
 
-/// <summary>Refuses what cannot be a ledger row.</summary>
+/// <summary>Validates ledger rows.</summary>
 internal static class LedgerForm
 {
     private const int MaxDaysBack = 400,
@@ -15,7 +15,7 @@ internal static class LedgerForm
         MaxWater = 10_000_000m,
         MaxDemand = 100_000m;
 
-    /// <summary>Pure: what is wrong; null when nothing is.</summary>
+    /// <summary>Validates a row without side effects. Returns null when it is valid.</summary>
     /// <param name="duties">The outlet on the day.</param>
     /// <param name="figures">What is entered.</param>
     /// <param name="note">Remarks.</param>
@@ -31,7 +31,7 @@ internal static class LedgerForm
         return duties.Outlet.Medium == Medium.Air ? Gas(duties, figures) : Water(duties, figures);
     }
 
-    /// <summary>Why a row is corrected.</summary>
+    /// <summary>Validates the reason for a correction.</summary>
     public static Refusal? ReasonFault(string? reason) =>
         string.IsNullOrWhiteSpace(reason) ? Refusal.OfField("reason-missing", "reason", "请写明更正的理由，例如：化验室复核了入炉煤全硫分。")
         : reason.Length > LongestReason ? Refusal.OfField("reason-too-long", "reason", $"理由不超过{LongestReason}字。")

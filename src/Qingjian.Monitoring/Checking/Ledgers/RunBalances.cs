@@ -5,8 +5,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Ledgers;
 
-/// <summary>物料衡算 (P19): balances each outlet and closed day once its amounts are counted, and again exactly the days whose ledger, inlet or amounts changed
-/// since. A result that comes out otherwise is a further row; the finding that rested on the earlier one is kept and said to be gone.</summary>
+/// <summary>物料衡算 (P19): balances each outlet and closed day once its amounts are counted, and again exactly the days whose ledger, inlet or amounts have
+/// changed since. A different result is stored as a new row; the finding based on the earlier result remains stored and is marked as gone.</summary>
 [Job("物料衡算")]
 internal sealed class RunBalances(
     MonitoringDb db,
@@ -31,7 +31,7 @@ internal sealed class RunBalances(
     private const int ChangesAtOnce = 20_000,
         MaxDaysBack = 400;
 
-    // What was committed while the last run looked is found all the same; looking twice changes nothing.
+    // The overlap catches rows that were committed during the last run; balancing twice changes nothing.
     private static readonly TimeSpan Overlap = TimeSpan.FromMinutes(10);
 
     public async Task Run(CancellationToken ct)
@@ -64,7 +64,7 @@ internal sealed class RunBalances(
     {
         var wanted = new Dictionary<DateOnly, HashSet<string>>();
         var first = closed.AddDays(-MaxDaysBack);
-        // Most outlets have neither, and nothing to balance.
+        // Most outlets have neither a ledger nor an inlet, and so nothing to balance.
         var balanced = db
             .DayAmounts.AsNoTracking()
             .Where(row => db.Set<LedgerDay>().Any(day => day.OutletId == row.OutletId) || db.Set<Inlet>().Any(inlet => inlet.OutletId == row.OutletId));
@@ -141,7 +141,7 @@ internal sealed class RunBalances(
         }
         db.ChangeTracker.Clear();
 
-        // The findings follow what is kept, each day by itself.
+        // Updates the findings to match the stored balances, each day separately.
         var (from, until) = (day.ToDateTime(TimeOnly.MinValue), day.AddDays(1).ToDateTime(TimeOnly.MinValue));
         var outlets = await sources.Outlets([.. weighed.Select(each => each.Outlet.Id).Union(known.Keys)], ct);
         foreach (var outlet in outlets.Values.OrderBy(each => each.Id, StringComparer.Ordinal))

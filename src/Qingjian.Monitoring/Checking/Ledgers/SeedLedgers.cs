@@ -4,9 +4,9 @@ using Medium = Qingjian.Vocabulary.Medium;
 
 namespace Qingjian.Monitoring.Checking.Ledgers;
 
-/// <summary>Furnishes the demo city with a fortnight of ledgers, through the same acts as people: boilers and power plants by what their monitors usually say,
-/// sewage works by what usually leaves them. One boiler states ten times the sulfur that its monitor sees, one works a third less water than it lets out, one
-/// has a measured inlet.</summary>
+/// <summary>Seeds the demo city with a fortnight of ledgers, through the same actions that users take: boilers and power plants by what their monitors usually
+/// say, sewage works by what usually leaves them. One boiler states ten times the sulfur that its monitor sees, one works a third less water than it lets out,
+/// one has a measured inlet.</summary>
 internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations stations, EnterLedger enter, SetInlet inlet)
 {
     private const int Days = 14,
@@ -68,7 +68,7 @@ internal sealed class SeedLedgers(MonitoringDb db, ISources sources, IStations s
         }
     }
 
-    // Half a thousand tonnes of common coal; what is left of its sulfur tells the efficiency.
+    // Assumes 500 tonnes of ordinary coal, and derives the efficiency from the share of its sulfur that is emitted.
     private static LedgerFigures Stated(decimal emitted, decimal ripple)
     {
         var (coal, sulfur) = (Math.Round(500m * ripple, 1), Math.Round(0.8m * ripple, 2));

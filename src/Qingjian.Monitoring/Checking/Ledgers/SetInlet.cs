@@ -12,7 +12,7 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
     /// <param name="OutletId">Water outlet.</param>
     /// <param name="FromOn">First day.</param>
     /// <param name="Mn">Registered logger of the same enterprise; null: none from that day on.</param>
-    /// <param name="Note">What it rests on, up to 200 characters.</param>
+    /// <param name="Note">The basis for the setting, up to 200 characters.</param>
     internal sealed record Request(string OutletId, DateOnly FromOn, string? Mn = null, string? Note = null);
 
     internal sealed record Line(
@@ -28,7 +28,7 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
 
     internal sealed record Logger(string Mn, string Name);
 
-    /// <param name="Lines">Newest first, what gave way included.</param>
+    /// <param name="Lines">Newest first, including superseded settings.</param>
     /// <param name="Loggers">Loggers of water of the enterprise that may be named.</param>
     internal sealed record OutletInlets(IReadOnlyList<Line> Lines, IReadOnlyList<Logger> Loggers);
 
@@ -131,11 +131,11 @@ internal sealed class SetInlet(MonitoringDb db, ISources sources, IStations stat
         return inlet.Id;
     }
 
-    // Its own logger measures what leaves.
+    // The outlet's own logger measures the outflow, so it cannot serve as the inlet.
     private static bool May(Station station, SourceOutlet outlet) =>
         station.EnterpriseId == outlet.EnterpriseId && station.Medium == Medium.Water && station.Bindings.All(binding => binding.OutletId != outlet.Id);
 
-    /// <summary>Pure: what is wrong; null when nothing is.</summary>
+    /// <summary>Validates the request without side effects. Returns null when it is valid.</summary>
     internal static Refusal? Fault(Request request, SourceOutlet outlet, Station? station, DateOnly today)
     {
         if (outlet.Medium != Medium.Water)

@@ -2,7 +2,8 @@ using Qingjian.Platform.Core.Undo;
 
 namespace Qingjian.Monitoring.Checking.Ledgers;
 
-/// <summary>A day of the ledger stays once a balance has found it wrong. Other balances go with their day, which is balanced again.</summary>
+/// <summary>An imported ledger day cannot be undone once a balance has found it wrong. Other balances are removed with their day, which is then balanced
+/// again.</summary>
 internal sealed class UndoLedgers(MonitoringDb db, IServiceScopeFactory scopes) : UndoRule
 {
     public override string Table => "monitoring_ledger_day";
@@ -22,7 +23,7 @@ internal sealed class UndoLedgers(MonitoringDb db, IServiceScopeFactory scopes) 
             record.Stays("已经用于物料衡算，结果不符；填错了的请更正这一天的台账。");
     }
 
-    // Findings are not the enterprise's to see, and the job looks only at days that were entered lately.
+    // Rebalances here as the system user, because the enterprise may not see findings and the job covers only recently entered days.
     public override async Task Undone(IReadOnlyList<ImportedRecord> records, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();

@@ -6,7 +6,7 @@ using Medium = Qingjian.Vocabulary.Medium;
 
 namespace Qingjian.Monitoring.Checking.Ledgers;
 
-/// <summary>What came of the hours of the inlet.</summary>
+/// <summary>The hour values of an inlet on one day.</summary>
 /// <param name="Mn">Its logger.</param>
 /// <param name="Demand">COD in mg/L by hour; valid ones only.</param>
 /// <param name="Water">m³ by hour; valid ones only.</param>
@@ -18,7 +18,7 @@ internal sealed record InletDay(string Mn, IReadOnlyDictionary<int, decimal> Dem
 /// <param name="Inlet">Null where none is registered.</param>
 internal sealed record DayAtHand(DateOnly Day, Medium Medium, IReadOnlyDictionary<string, DayAmount> Amounts, LedgerDay? Ledger, InletDay? Inlet);
 
-/// <summary>Puts the two sides of the balance of a day side by side: the ledger or the inlet, and the amounts. A side that is not whole is left out and said,
+/// <summary>Builds the two sides of a day's balance: the ledger or the inlet, and the emitted amounts. An incomplete side is left out and reported as missing,
 /// rather than blamed on the plant.</summary>
 internal static class WeighDay
 {
@@ -69,7 +69,7 @@ internal static class WeighDay
         if (before is null)
             missing.Add("没有进水化学需氧量");
 
-        // Of an inlet that is measured, the same hours are held against each other.
+        // Where the inlet is measured, inflow and outflow are compared over the same hours.
         var common = inlet is null || water is null ? [] : inlet.Water.Keys.Where(hour => water[hour].Amount is not null).ToList();
         decimal? entered,
             left;
@@ -107,7 +107,7 @@ internal static class WeighDay
 
     private static IReadOnlyList<HourItem>? Items(DayAtHand hand, string factor) => hand.Amounts.GetValueOrDefault(factor)?.Items();
 
-    // Measured and substituted; null where hours are lost for which nothing may stand, or too few were measured.
+    // The measured plus the substituted amount; null if some hours have neither, or too few hours were measured.
     private static (decimal? Amount, string Why) Total(DayAtHand hand, string factor, string name, MeanRule means)
     {
         if (hand.Amounts.GetValueOrDefault(factor) is not { } amount)
@@ -123,7 +123,7 @@ internal static class WeighDay
 
     private static int Due(IReadOnlyList<HourItem>? items) => items?.Count(item => item.State != AmountState.Stopped) ?? 24;
 
-    // As a day mean needs: a number of hours, or a share of those due.
+    // The valid hours required, as for a daily mean: a fixed number, or a share of the hours due.
     private static int Needed(MeanRule means, int due) => means.DayHours is { } hours ? Math.Min(hours, due) : (int)Math.Ceiling((means.DayShare ?? 1m) * due);
 
     private static decimal? Mean(IReadOnlyList<HourItem> demand, IReadOnlyList<HourItem>? water, int needed)
@@ -142,7 +142,7 @@ internal static class WeighDay
         );
     }
 
-    // By discharge; plain where one discharge is unknown or all are nothing (ruling J7).
+    // The mean weighted by discharge; the plain mean if any discharge is unknown or all are zero (ruling J7).
     private static decimal Weighted(IReadOnlyDictionary<int, decimal> values, IReadOnlyDictionary<int, decimal> water)
     {
         var volume = values.Keys.Sum(hour => water.GetValueOrDefault(hour));

@@ -32,13 +32,13 @@ internal sealed class CompareStop(ISources sources, GatherSeries series, GatherP
         return [.. checks.OfType<MorningCheck>()];
     }
 
-    /// <summary>The mean within the hits against that before them, or their nights against their days if the matter is about nights.</summary>
+    /// <summary>Compares the mean during the hits with the mean before them, or their nights with their days if the matter is about nights.</summary>
     /// <returns>Null where too few hours were measured, or the mean to compare with is zero.</returns>
     public static MorningCheck? Compare(string what, IReadOnlyDictionary<DateTime, decimal> hours, List<PatternHit> hits)
     {
         var within = hours.Where(hour => hits.Exists(hit => hit.From <= hour.Key && hour.Key.AddHours(1) <= hit.To)).ToList();
         var length = FindPatterns.Joined(hits.Select(hit => hit with { Code = "", Factor = "" })).Sum(hit => (hit.To - hit.From).TotalHours);
-        // A plant that stands still may send nothing, so the remaining hours must not speak for long gaps.
+        // A stopped plant may send nothing, so the measured hours must not be taken to represent long gaps.
         if (within.Count < 0.9 * length)
             return null;
         if (hits.Exists(hit => NightChecks.Contains(hit.Code)))

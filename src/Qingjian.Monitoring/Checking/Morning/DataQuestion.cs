@@ -41,7 +41,7 @@ internal sealed class DataQuestion : IStateful<DataQuestionState>, IOfEnterprise
     public required string OutletId { get; init; }
     public required string OutletName { get; init; }
 
-    /// <summary>Of the cause of its matter.</summary>
+    /// <summary>The code of the cause of the question's matter.</summary>
     public required string Code { get; init; }
     public required string Subject { get; init; }
     public required string Text { get; init; }

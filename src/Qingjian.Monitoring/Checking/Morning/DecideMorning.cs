@@ -5,7 +5,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Checking.Morning;
 
-/// <summary>What is done with one or many matters of the morning list: 问企业, 转线索, 属正常, and taking the last back.</summary>
+/// <summary>The decisions on one or many matters of the morning list: 问企业, 转线索, 属正常, and withdrawing 属正常.</summary>
 internal sealed class DecideMorning(
     MonitoringDb db,
     GatherMorning gather,
@@ -71,7 +71,7 @@ internal sealed class DecideMorning(
 
         async Task<Refusal?> Decide(string key)
         {
-            // It is read again, because a colleague may have decided it while the earlier ones were stored.
+            // The matter is read again, because a colleague may have decided it while the earlier ones were being stored.
             if (
                 await sources.Outlet(GatheredMatter.OutletOf(key), ct) is not { } outlet
                 || (await gather.Of(outlet.Id, ct)).Find(m => m.Key == key) is not { } matter
@@ -94,7 +94,7 @@ internal sealed class DecideMorning(
             return Refusal.Of("morning-normal", "该事项已经定为正常。要问企业，请先撤回结论。");
         if (DraftQuestion.Of(matter) is not { } drafted)
             return Refusal.Of("morning-tampering", "疑似弄虚作假的不问企业，以免惊动对方。请转线索或者定为正常。");
-        // Taking a number waits for whoever asks at the same moment.
+        // Taking a number acts as a lock against anyone who asks at the same moment.
         await db.NextNumber("data-question", outlet.Division, db.Today.Year, ct);
         var (cause, now) = (matter.Scored.Cause.Code, db.Now);
         if (

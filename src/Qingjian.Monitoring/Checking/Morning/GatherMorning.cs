@@ -11,7 +11,7 @@ namespace Qingjian.Monitoring.Checking.Morning;
 /// that are set aside and new weights at once.</summary>
 internal sealed class GatherMorning(MonitoringDb db, Rulebook book, IAnomalyClues clues, CompareStop stops)
 {
-    /// <summary>So long a question keeps its matter open, and so far back it is shown whether something keeps coming back.</summary>
+    /// <summary>The number of days for which a question keeps its matter open, and for which recurrences are shown.</summary>
     public const int RecurrenceDays = 30;
 
     /// <summary>The matters, the most pressing first; of one outlet only, where it is named.</summary>
@@ -49,7 +49,8 @@ internal sealed class GatherMorning(MonitoringDb db, Rulebook book, IAnomalyClue
 
     public static string KeyOf(CheckFinding finding, PatternRule rule) => GatheredMatter.KeyOf(finding.OutletId, rule.CauseOf(finding.Code).Code);
 
-    /// <summary>What went to enforcement within the days for which a clue stands, by whether its clue was withdrawn as a mistake.</summary>
+    /// <summary>The suspicions reported to enforcement within the days for which a clue stands, grouped by whether the clue was withdrawn as a
+    /// mistake.</summary>
     public async Task<ILookup<bool, Suspicion>> Suspicions(string? outletId, PatternRule rule, CancellationToken ct)
     {
         var since = db.Now.AddDays(-rule.ClueAgainDays);
@@ -60,7 +61,7 @@ internal sealed class GatherMorning(MonitoringDb db, Rulebook book, IAnomalyClue
         );
     }
 
-    // By outlet, each with the hits that it stood on.
+    // The raised clues by outlet, each with the hits on which it was based.
     private async Task<ILookup<string, (Suspicion Told, RaisedClue Clue)>> Raised(IEnumerable<Suspicion> standing, CancellationToken ct)
     {
         var ids = standing.SelectMany(s => s.FindingIds).ToList();

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Checking.Morning;
 
 /// <summary>All that the checks of one cause have lately found at one outlet, with what was asked, answered and decided.</summary>
 /// <param name="Findings">In order of time; never empty.</param>
-/// <param name="Leading">The one that weighs most.</param>
+/// <param name="Leading">The finding that weighs most.</param>
 internal sealed record GatheredMatter(ScoredMatter Scored, List<CheckFinding> Findings, CheckFinding Leading)
 {
     public string Key => KeyOf(Leading.OutletId, Scored.Cause.Code);
@@ -16,10 +16,10 @@ internal sealed record GatheredMatter(ScoredMatter Scored, List<CheckFinding> Fi
     public MorningNormal? Normal { get; init; }
     public MorningStage Stage { get; init; }
 
-    /// <summary>An earlier clue of its outlet keeps it from becoming one by itself.</summary>
+    /// <summary>True when an earlier clue of the outlet prevents this matter from becoming a clue automatically.</summary>
     public bool Paused { get; init; }
 
-    /// <summary>It has hits that a decision of 属正常 whose last day is over does not explain.</summary>
+    /// <summary>True when the matter has hits that an expired decision of 属正常 does not explain.</summary>
     public bool OutlastsNormal { get; init; }
 
     public static string KeyOf(string outletId, string cause) => $"{outletId}/{cause}";
@@ -86,5 +86,5 @@ internal sealed record MorningQuestion(
 /// <summary>One comparison of the answer with the data.</summary>
 internal sealed record MorningCheck(bool Holds, string Claim, string Found);
 
-/// <param name="Worse">Why it is listed again before its last day; null while it holds.</param>
+/// <param name="Worse">Why the matter is listed again before the decision's last day; null while the decision holds.</param>
 internal sealed record MorningNormal(DateOnly LastDay, string Reason, string By, string? Worse);

@@ -4,7 +4,7 @@ using Qingjian.Monitoring.Supervision.Orders;
 
 namespace Qingjian.Monitoring.Checking.Morning;
 
-/// <summary>属正常: what the checks of one cause find at one outlet is explained, until a day. Only the office reads it.</summary>
+/// <summary>属正常: a decision that the findings of one cause at one outlet are explained, until a given day. Only the bureau reads it.</summary>
 internal sealed class NormalSpell : IDivisionScoped
 {
     public const int LongestDays = 180;
@@ -14,15 +14,16 @@ internal sealed class NormalSpell : IDivisionScoped
     public string? EnterpriseId { get; init; }
     public required string OutletId { get; init; }
 
-    /// <summary>Of the cause.</summary>
+    /// <summary>The code of the cause.</summary>
     public required string Code { get; init; }
     public required string Reason { get; init; }
     public DateOnly LastDay { get; init; }
 
-    /// <summary>Of the matter when it was decided.</summary>
+    /// <summary>The matter's score when it was decided.</summary>
     public decimal Score { get; init; }
 
-    /// <summary>Its gravest finding then. The decision is listed by it while nothing hits, so it can always be taken back.</summary>
+    /// <summary>The matter's gravest finding at the time. While there are no hits the decision is listed under this finding, so it can always be
+    /// withdrawn.</summary>
     public required string FindingId { get; init; }
     public required UsualHits Usual { get; init; }
     public required string DecidedBy { get; init; }
@@ -33,7 +34,7 @@ internal sealed class NormalSpell : IDivisionScoped
 
     public DateTimeOffset Until() => BeijingTime.StartOf(LastDay.AddDays(1));
 
-    /// <summary>What it leaves unexplained of a hit: all, the hours after its last day, or null for nothing.</summary>
+    /// <summary>The part of a hit that the decision leaves unexplained: the whole hit, the hours after the last day, or null for none.</summary>
     public PatternHit? Rest(PatternHit hit)
     {
         var until = BeijingTime.ClockOf(Until());
@@ -46,7 +47,7 @@ internal sealed class NormalSpell : IDivisionScoped
 /// <summary>Reads the decisions of 属正常.</summary>
 internal static class NormalSpells
 {
-    /// <summary>Those that stand and reach beyond an instant, by the key of their matter, the latest first.</summary>
+    /// <summary>The decisions that have not been ended and reach beyond an instant, by the key of their matter, the latest first.</summary>
     public static async Task<ILookup<string, NormalSpell>> Spells(this MonitoringDb db, string? outletId, DateTimeOffset since, CancellationToken ct)
     {
         var day = BeijingTime.DayOf(since);
@@ -54,7 +55,7 @@ internal static class NormalSpells
         return (await spells.ToListAsync(ct)).OrderByDescending(s => s.DecidedAt).ToLookup(s => GatheredMatter.KeyOf(s.OutletId, s.Code));
     }
 
-    /// <summary>The ids of those whose outlet exceeded a limit while they ran.</summary>
+    /// <summary>The ids of the decisions whose outlet exceeded a limit while they were in force.</summary>
     public static async Task<HashSet<string>> Exceeded(this MonitoringDb db, List<NormalSpell> spells, CancellationToken ct)
     {
         if (spells.Count == 0)

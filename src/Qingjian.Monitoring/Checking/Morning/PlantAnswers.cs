@@ -68,7 +68,7 @@ internal sealed class PlantAnswers
                 q.Cause
             ));
 
-    /// <summary>The orders that some findings issued, but for those that were closed without an answer.</summary>
+    /// <summary>The orders issued for the given findings, except those that were closed without an answer.</summary>
     public IEnumerable<MorningQuestion> Ordered(IEnumerable<CheckFinding> findings) =>
         findings
             .Select(f => ordered.GetValueOrDefault(f.Id))
@@ -79,18 +79,19 @@ internal sealed class PlantAnswers
     /// <summary>Whether an officer has closed the order of a finding.</summary>
     public bool IsSettled(CheckFinding finding) => ordered.GetValueOrDefault(finding.Id).Closed;
 
-    /// <summary>Whether a finding goes on after an instant. Many checks judge whole days, so one that runs out with that day does not.</summary>
+    /// <summary>Whether a finding continues after an instant. Many checks judge whole days, so a finding that ends with that day does not count as
+    /// continuing.</summary>
     public static bool GoesOnAfter(CheckFinding finding, DateTimeOffset at) =>
         finding.FromAt > at || finding.ToAt > BeijingTime.StartOf(BeijingTime.DayOf(at).AddDays(1));
 
-    /// <summary>What the stored data can say about an answer. Whether it is true, a person decides.</summary>
+    /// <summary>Compares an answer with the stored data. A person decides whether the answer is true.</summary>
     public List<MorningCheck> Compare(MorningQuestion? question, List<CheckFinding> hits, DateOnly today)
     {
         if (question?.AnsweredAt is not { } answeredAt)
             return [];
         var later = hits.Count(f => GoesOnAfter(f, answeredAt));
         List<MorningCheck> checks = [];
-        // That it has stopped can only be said once a whole day after the answer is over.
+        // The anomaly can be said to have stopped only once a whole day has passed after the answer.
         if (later > 0 || today > BeijingTime.DayOf(answeredAt).AddDays(1))
             checks.Add(new(later == 0 || question.Stated is StatedCause.Process, "答复之后", later == 0 ? "没有再出现" : $"仍出现{later}次"));
         if (question.Stated is not (StatedCause.Stopped or StatedCause.Fault or StatedCause.Maintenance))

@@ -2,8 +2,8 @@ using Qingjian.Judgement;
 
 namespace Qingjian.Monitoring.Checking.Morning;
 
-/// <summary>The month before and after a finding, for its outlet and cause. The morning list shows from it whether a matter keeps coming back,
-/// and a clue shows its curve and the answers, also those that came after it was made.</summary>
+/// <summary>The month before and after a finding, for its outlet and cause. The morning list uses it to show whether a matter recurs, and a clue uses it to
+/// show its curve and the answers, including those given after the clue was created.</summary>
 internal static class ReadMatterHistory
 {
     internal sealed record Decision(DateTimeOffset At, string By, DateOnly LastDay, string Reason, DateTimeOffset? EndedAt);

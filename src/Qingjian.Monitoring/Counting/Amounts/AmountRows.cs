@@ -9,7 +9,7 @@ namespace Qingjian.Monitoring.Counting.Amounts;
 /// <param name="Month">Sum of its month so far, kg.</param>
 /// <param name="Measured">Year so far, measured, kg.</param>
 /// <param name="Substituted">Year so far, substituted, kg.</param>
-/// <param name="Unreplaced">Hours for which nothing may stand.</param>
+/// <param name="Unreplaced">Hours for which no amount may be substituted.</param>
 /// <param name="Differing">Hours whose reported amount does not agree with the recomputed one.</param>
 /// <param name="Days">Days with results.</param>
 /// <param name="PermitTonnes">许可年排放量, t/a; null where none is laid down.</param>
@@ -98,7 +98,7 @@ internal sealed class AmountRows(MonitoringDb db, ISources sources, IDivisions d
         last = until < last ? until.Value : last;
         var (first, month, recent) = (new DateOnly(year, 1, 1), new DateOnly(last.Year, last.Month, 1), last.AddDays(1 - Recent));
         var rows = Days(first, last, division).WhereEquals(row => row.Factor, factor).WhereEquals(row => row.EnterpriseId, enterpriseId);
-        // Apart from the sums of the year, so that the day of each row of the year need not be compared four times.
+        // The recent sums are queried separately from those of the year, so that the day of each of the year's rows need not be compared four times.
         var since = month < recent ? month : recent;
         var lately = await rows.Where(row => row.Day >= since)
             .GroupBy(row => new

@@ -26,7 +26,7 @@ internal static class AmountSeries
 
     /// <param name="State">valid, missing, invalid, calibration, outOfControl, stopped.</param>
     /// <param name="Amount">Measured, kg; null unless valid.</param>
-    /// <param name="Substituted">What stands for it, kg.</param>
+    /// <param name="Substituted">The amount substituted for the hour, kg.</param>
     internal sealed record HourLine(DateTimeOffset From, AmountState State, decimal? Amount, decimal? Substituted, string? Because);
 
     internal sealed record Hours(

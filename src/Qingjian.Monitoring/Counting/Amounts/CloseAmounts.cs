@@ -92,7 +92,7 @@ internal sealed class CloseAmounts(MonitoringDb db, MeasureAmounts measure, Touc
         db.ChangeTracker.Clear();
     }
 
-    /// <summary>The days that were measured now, and those of the touched quarters and after whose substitution comes out otherwise now.</summary>
+    /// <summary>Builds rows for the days just measured, and for days in the affected and later quarters whose substitution has changed.</summary>
     private IEnumerable<DayAmount> Rows(
         List<MeasuredDay> days,
         Dictionary<(string Factor, DateOnly Day), DayAmount> known,

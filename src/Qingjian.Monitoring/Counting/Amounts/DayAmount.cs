@@ -2,11 +2,11 @@ using Qingjian.Judgement.Substitution;
 
 namespace Qingjian.Monitoring.Counting.Amounts;
 
-/// <summary>排放量 of one factor of an outlet in a day. Never changed but for the moment a newer one took its place. Sums in milligrams, for the flow in
-/// cm³.</summary>
+/// <summary>排放量 of one factor of an outlet in a day. A row never changes, except that SupersededAt is set when a newer one replaces it. Sums are in milligrams,
+/// for the flow in cm³.</summary>
 internal sealed class DayAmount : IDivisionScoped, IOfEnterprise
 {
-    /// <summary>Milligrams of a kilogram; cm³ of a m³.</summary>
+    /// <summary>Milligrams per kilogram, and cm³ per m³.</summary>
     public const decimal Scale = 1_000_000m;
 
     public required string Id { get; init; }
@@ -38,8 +38,8 @@ internal sealed class DayAmount : IDivisionScoped, IOfEnterprise
 
     public IReadOnlyList<HourItem> Items() => HourItem.Read(Hours);
 
-    /// <summary>Whether another result of the same day came to the same. The words of the substitution tell a share that moves each day and are not
-    /// compared.</summary>
+    /// <summary>Whether another result for the same day is equal. The text of the substitution is not compared, because it quotes a share that changes every
+    /// day.</summary>
     public bool SameAs(DayAmount other) =>
         (Hours, Differing, Recomputed, Substituted, SubstitutedHours)
         == (other.Hours, other.Differing, other.Recomputed, other.Substituted, other.SubstitutedHours);
@@ -49,7 +49,7 @@ internal sealed class DayAmount : IDivisionScoped, IOfEnterprise
 
 /// <summary>One hour as kept: the amount, and for water the concentration it came from; or a letter: x missing, i invalid, c calibration, o out of control, s
 /// stopped.</summary>
-/// <param name="State">What the hour is.</param>
+/// <param name="State">The state of the hour.</param>
 /// <param name="Amount">kg, or m³ of the flow; null unless valid.</param>
 /// <param name="Concentration">Water: mg/L.</param>
 internal sealed record HourItem(AmountState State, decimal? Amount = null, decimal? Concentration = null)

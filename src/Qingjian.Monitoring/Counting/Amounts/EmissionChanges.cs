@@ -3,7 +3,7 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Counting.Amounts;
 
-/// <summary>Each outlet is held against its own hours before. An hour marked as a standstill is known, and emits nothing.</summary>
+/// <summary>Compares each outlet with its own earlier hours. An hour marked as a standstill counts as known, with zero emission.</summary>
 internal sealed class EmissionChanges(MonitoringDb db) : IEmissionChanges
 {
     private const int MinBaselineHours = 24;

@@ -2,7 +2,7 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Counting.Amounts;
 
-/// <summary>Adds up day amounts for other rooms.</summary>
+/// <summary>Adds up day amounts for other modules.</summary>
 internal sealed class EmittedAmounts(AmountRows amounts) : IEmittedAmounts
 {
     public async Task<IReadOnlyList<EmittedSum>> ByEnterprise(EmittedSlice slice, CancellationToken ct)
@@ -55,7 +55,7 @@ internal sealed class EmittedAmounts(AmountRows amounts) : IEmittedAmounts
         ));
     }
 
-    // A day of which nothing is known is no day without emissions.
+    // Days with no known hour are left out, so that they do not appear as days without emissions.
     private IQueryable<DayAmount> Of(EmittedSlice slice) =>
         amounts.Days(slice.From, slice.To, slice.Division).Where(row => row.Factor == slice.Factor && row.Valid + row.Stopped + row.SubstitutedHours > 0);
 }

@@ -49,7 +49,7 @@ internal sealed record FlowVolumes(FlowBasis? Basis, IReadOnlyDictionary<string,
             ? $"流量{(set.FromOn == FlowBasis.Earliest ? "" : $"自{set.FromOn:yyyy-MM-dd}起")}按{FlowBasis.WordOf(set.State)}登记{(set.State == FlowState.StandardDry ? "" : "，已换算为标准状态干基")}"
             : "未登记流量基准，不计算排气量";
 
-    /// <summary>The dry standard volume of an hour; null where it cannot be told.</summary>
+    /// <summary>The dry standard volume of an hour; null where it cannot be calculated.</summary>
     /// <param name="volume">As the logger gives it.</param>
     /// <param name="came">The reading of a factor in the same hour.</param>
     public decimal? Of(decimal? volume, Func<string, FactorReading?> came) =>

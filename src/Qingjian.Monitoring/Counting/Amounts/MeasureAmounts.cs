@@ -13,7 +13,8 @@ namespace Qingjian.Monitoring.Counting.Amounts;
 /// <summary>The measured hours of one factor of an outlet and day.</summary>
 internal sealed record MeasuredDay(SourceOutlet Outlet, DateOnly Day, string Factor, IReadOnlyList<HourItem> Hours, decimal Recomputed, int Differing);
 
-/// <summary>Takes the amounts of a day from the hours the loggers reported: Cou is the value of record, concentration and flow are the check.</summary>
+/// <summary>Takes the amounts of a day from the hour values that the loggers reported. Cou is the value of record; concentration and flow are used to check
+/// it.</summary>
 internal sealed class MeasureAmounts(
     MonitoringDb db,
     Rulebook book,
@@ -62,7 +63,7 @@ internal sealed class MeasureAmounts(
             var rows = judged[duty.Outlet.Id].ToDictionary(row => row.Start);
             (bool, int?, bool) Minutes(string factor, DateTime hour) =>
                 JudgeDays.MinutesOf(rows, factor, hour) is { Known: true } known ? known : (true, null, false);
-            // Hours that an export lacks would be replaced as if the plant had lost them.
+            // Imported hours are ignored, because hours missing from an export would be substituted as if the plant had lost them.
             var decisions = decided(duty.Outlet.Id) with { Imported = [] };
             if (damaged.OrNull(() => gather.Of(new OutletLaw(duty, rules, factors), 0, 24, decisions, Minutes)) is not { } hours)
                 continue;

@@ -12,7 +12,7 @@ internal static class PassedChecks
     /// <summary>A quarter may begin so long after the last check: the longest time between two.</summary>
     private const int BetweenChecks = 92;
 
-    /// <summary>Moments by factor, Beijing clock.</summary>
+    /// <summary>The times of the passed checks by factor, Beijing clock.</summary>
     public static async Task<ILookup<string, DateTime>> Of(MonitoringDb db, string outlet, CancellationToken ct) =>
         (
             await db.Set<QualityCheck>()

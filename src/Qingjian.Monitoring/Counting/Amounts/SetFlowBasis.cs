@@ -15,7 +15,7 @@ internal static class SetFlowBasis
     /// <param name="State">State of the flow as sent.</param>
     /// <param name="FromOn">First day; null where it has always been so.</param>
     /// <param name="AtmosphericPa">Mean pressure of the place in Pa, 50000 to 110000; null where the logger sends it.</param>
-    /// <param name="Note">What it rests on, up to 200 characters.</param>
+    /// <param name="Note">The source of the setting, up to 200 characters.</param>
     internal sealed record Request(string OutletId, FlowState State, DateOnly? FromOn = null, decimal? AtmosphericPa = null, string? Note = null);
 
     internal sealed record Line(
@@ -116,7 +116,7 @@ internal static class SetFlowBasis
         );
     }
 
-    /// <summary>Pure: what is wrong; null when nothing is.</summary>
+    /// <summary>Validates the request without side effects. Returns null when it is valid.</summary>
     internal static Refusal? Fault(Request request, SourceOutlet outlet, DateOnly today)
     {
         if (outlet.Medium != Medium.Air)

@@ -2,9 +2,9 @@ using Qingjian.Judgement.Substitution;
 
 namespace Qingjian.Monitoring.Counting.Amounts;
 
-/// <summary>What stands for one hour without a valid amount.</summary>
+/// <summary>The substitute for one hour without a valid amount.</summary>
 /// <param name="Start">Beginning, Beijing clock.</param>
-/// <param name="Amount">kg or m³; null when nothing may stand for it.</param>
+/// <param name="Amount">kg or m³; null when no substitution is allowed.</param>
 /// <param name="Because">Chinese, with numbers.</param>
 internal sealed record StandIn(DateTime Start, decimal? Amount, string Because);
 

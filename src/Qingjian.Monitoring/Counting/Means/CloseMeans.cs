@@ -57,7 +57,7 @@ internal sealed class CloseMeans(
                 var rows = all.Select(means => (Means: means, Row: Row(duty, means, why)))
                     .Where(each => each.Row.Value is not null || each.Row.Sent is not null || each.Means.Hours.Any(hour => hour.Mean is not null))
                     .ToDictionary(each => each.Row.Factor, each => each.Row);
-                // A mean goes with its values, as when an import is taken back.
+                // A stored mean is superseded when its values disappear, as when an import is undone.
                 foreach (var before in known[duty.Outlet.Id])
                     if (rows.TryGetValue(before.Factor, out var row) && before.SameAs(row))
                         rows.Remove(before.Factor);

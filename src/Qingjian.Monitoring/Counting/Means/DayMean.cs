@@ -3,8 +3,8 @@ using Qingjian.Monitoring.Counting.Amounts;
 
 namespace Qingjian.Monitoring.Counting.Means;
 
-/// <summary>计算值: the means of one factor of an outlet and day as the house works them out. Never changed but for the moment a newer one took its
-/// place.</summary>
+/// <summary>计算值: the means of one factor of an outlet and day as the program computes them. Never changed, except for the time at which a newer mean replaced
+/// it.</summary>
 internal sealed class DayMean : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
@@ -19,11 +19,11 @@ internal sealed class DayMean : IDivisionScoped, IOfEnterprise
     public decimal? Value { get; init; }
     public decimal? Converted { get; init; }
 
-    /// <summary>Hours behind it.</summary>
+    /// <summary>The number of hours in the mean.</summary>
     public int Count { get; init; }
     public int Needed { get; init; }
 
-    /// <summary>Hours among them that were not sent and stand on minutes.</summary>
+    /// <summary>The number of those hours that were not sent and were calculated from minute values.</summary>
     public int MadeHours { get; init; }
 
     /// <summary>Day mean as the logger sent it.</summary>
@@ -39,7 +39,7 @@ internal sealed class DayMean : IDivisionScoped, IOfEnterprise
 
     public IReadOnlyList<HourMean> Items() => HourMean.Read(Hours);
 
-    /// <summary>Whether another result of the same day came to the same.</summary>
+    /// <summary>Whether another result for the same day is equal.</summary>
     public bool SameAs(DayMean other) =>
         (Hours, Value, Converted, Count, Needed, MadeHours, Sent)
         == (other.Hours, other.Value, other.Converted, other.Count, other.Needed, other.MadeHours, other.Sent);

@@ -12,7 +12,7 @@ namespace Qingjian.Monitoring.Counting.Means;
 /// <summary>The means of one factor of an outlet and day.</summary>
 /// <param name="Hours">24.</param>
 /// <param name="Day">Of the day; null where no hour counts.</param>
-/// <param name="MadeHours">Hours of the day mean that were not sent and stand on minutes.</param>
+/// <param name="MadeHours">Hours of the day mean that were not sent and were calculated from minute values.</param>
 /// <param name="Sent">Day mean as sent.</param>
 /// <param name="DayDiffers">It does not agree with the one worked out.</param>
 internal sealed record FactorMeans(OutletFactor Factor, IReadOnlyList<HourMean> Hours, ComputedMean? Day, int MadeHours, decimal? Sent, bool DayDiffers);
@@ -111,7 +111,7 @@ internal sealed class MeasureMeans(Rulebook book, IReadings readings, GatherHour
             );
     }
 
-    // Only an hour with oxygen of its own is converted (28), and never near air.
+    // Only an hour with its own oxygen value is converted (28), and never when the oxygen is close to that of air.
     private static ComputedMean? Converted(ComputedMean? mean, string code, ComputedMean? oxygen, decimal? reference, DayRules rules) =>
         mean is { Value: { } value, Converted: null }
         && code != Oxygen
@@ -139,7 +139,7 @@ internal sealed class MeasureMeans(Rulebook book, IReadings readings, GatherHour
 
     public static decimal Step(decimal sent) => new(1, 0, 0, false, (byte)Math.Min(28, (int)sent.Scale));
 
-    // Loggers of record first: what they sent stands.
+    // Loggers of record come first, so their values take precedence.
     private Dictionary<(string Code, int Hour), List<MinuteRecord>> Minutes(IReadOnlyList<Station> stations, OutletDuties duty, MeanRule rule)
     {
         var found = new Dictionary<(string, int), List<MinuteRecord>>();

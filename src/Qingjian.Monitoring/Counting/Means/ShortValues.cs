@@ -24,7 +24,7 @@ internal sealed class ShortValues(IReadings readings)
 
     /// <summary>By factor, in order of time. Instants are read for hours with absent minutes only.</summary>
     /// <param name="station">The logger.</param>
-    /// <param name="binding">What it speaks for.</param>
+    /// <param name="binding">The logger's binding to the outlet.</param>
     /// <param name="from">Full hour, Beijing clock.</param>
     /// <param name="until">Full hour, exclusive.</param>
     /// <param name="rule">The rule in force.</param>
@@ -57,7 +57,7 @@ internal sealed class ShortValues(IReadings readings)
             var moments = readings.Of(station.Mn, PeriodKind.Realtime, BeijingTime.InstantOf(hour), BeijingTime.InstantOf(hour.AddHours(1)));
             if (moments.Count > 0)
                 Make(station, binding, hour, interval, moments, sent, rule, all, Put);
-            // A logger that was silent for a day is not asked for hour by hour.
+            // Skip ahead to the next real-time value, so that a logger silent for a day is not queried hour by hour.
             else if (
                 readings.Take(station.Mn, PeriodKind.Realtime, BeijingTime.InstantOf(hour), BeijingTime.InstantOf(until), 1, newestFirst: false) is [var next]
             )
@@ -102,7 +102,7 @@ internal sealed class ShortValues(IReadings readings)
         foreach (var slot in slots.Where(slot => !sent.Contains(slot.Key)))
         {
             var mean = MeanOf.Minute([.. slot.Select(each => new ShortValue(each.Factor.Value, each.Factor.Flag, each.Factor.Converted))], interval, due, rule);
-            // Too few of them make no minute: the hour goes without it.
+            // Too few instants give no minute value, and the hour is calculated without that minute.
             if (all || mean.Valid)
                 put(slot.Key.Code, new(slot.Key.Start, interval, new(mean.Value, mean.Flag, mean.Converted), mean));
         }

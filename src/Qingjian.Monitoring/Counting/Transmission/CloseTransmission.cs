@@ -22,7 +22,7 @@ internal sealed class CloseTransmission(
     /// <summary>Last closed day, as a day number.</summary>
     public static readonly string ClosedDay = TouchedDays.ClosedKey(Name);
 
-    /// <summary>First day the house listened.</summary>
+    /// <summary>First day on which the program was receiving data.</summary>
     public static readonly string Since = TouchedDays.FirstKey(Name);
 
     public async Task Run(CancellationToken ct)
@@ -56,7 +56,7 @@ internal sealed class CloseTransmission(
         }
     }
 
-    /// <summary>The last day whose time to come and to be marked is over.</summary>
+    /// <summary>The last day for which the deadline for data to arrive and be marked has passed.</summary>
     internal static DateOnly LastToClose(DateTimeOffset now, Rulebook book)
     {
         var today = BeijingTime.DayOf(now);

@@ -11,7 +11,7 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Counting.Transmission;
 
-/// <summary>What one outlet and day came to.</summary>
+/// <summary>The counts of one outlet and day.</summary>
 internal sealed record CountedDay(OutletDuties Duties, DateOnly Day, string Mn, TransmissionRule Rule, IReadOnlyList<TransmissionDay> Factors);
 
 /// <summary>Counts the hours of outlets that were due, came and are valid: from readings, marks, reviews and outages alone, so that a count can be made
@@ -30,7 +30,7 @@ internal sealed class CountDays(
     /// <summary>Counts a day of some outlets, or of all; an outlet without a logger bound on the day, or without assessed factors, is left out.</summary>
     /// <param name="day">Beijing day.</param>
     /// <param name="only">Outlets, or null for all open ones the caller may see.</param>
-    /// <param name="since">First day the house listened; on earlier days it is not asked when values came.</param>
+    /// <param name="since">First day on which the program was receiving data; for earlier days the arrival time of values is not checked.</param>
     /// <param name="now">Beijing clock while the day still goes on; null once it is over.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<List<CountedDay>> Of(DateOnly day, IReadOnlyCollection<string>? only, DateOnly since, DateTime? now, CancellationToken ct)
@@ -94,7 +94,7 @@ internal sealed class CountDays(
         return counted;
     }
 
-    // Marks and reviews of later do not alter what is said of the data as they stood in time.
+    // Removes marks and reviews made after the deadline, because they must not alter the in-time figures.
     private static Decisions AsOf(Decisions decisions, TransmissionRule rule, DateOnly day)
     {
         var cut = BeijingTime.InstantOf(rule.InTimeUntil(day.ToDateTime(TimeOnly.MinValue)));
@@ -103,7 +103,7 @@ internal sealed class CountDays(
             : new(decisions.Marks.AsOf(cut), [.. decisions.Reviews.Where(review => review.At <= cut)]);
     }
 
-    /// <summary>Each value an hour and factor ever had, with the moment it came, the oldest first.</summary>
+    /// <summary>Every value that each hour and factor has had, with its arrival time, the oldest first.</summary>
     private Dictionary<(string Factor, DateTime Hour), List<(DateTime At, FactorReading Value)>> Arrivals(OutletLaw law, IReadOnlyList<Station> stations)
     {
         var (start, end) = (BeijingTime.StartOf(law.Duties.Day), BeijingTime.StartOf(law.Duties.Day.AddDays(1)));

@@ -2,7 +2,7 @@ using Qingjian.Judgement.Transmission;
 
 namespace Qingjian.Monitoring.Counting.Transmission;
 
-/// <summary>传输有效率 of one outlet and day. Never changed but for the moment a newer count took its place.</summary>
+/// <summary>传输有效率 of one outlet and day. A row never changes, except that SupersededAt is set when a newer count replaces it.</summary>
 internal sealed class DayTransmission : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
@@ -11,19 +11,19 @@ internal sealed class DayTransmission : IDivisionScoped, IOfEnterprise
     public string? EnterpriseId { get; init; }
     public required string Division { get; init; }
 
-    /// <summary>Loggers that spoke for the outlet, those of record first, joined by commas.</summary>
+    /// <summary>The loggers bound to the outlet, those of record first, joined by commas.</summary>
     public required string Mn { get; init; }
     public int Due { get; init; }
     public int Received { get; init; }
     public int Valid { get; init; }
 
-    /// <summary>即时; null for a day before the house listened.</summary>
+    /// <summary>即时; null for a day before the program began to receive data.</summary>
     public int? DueThen { get; init; }
     public int? ReceivedThen { get; init; }
     public int? ValidThen { get; init; }
     public int TakenOut { get; init; }
 
-    /// <summary>Those among them that were lost in an outage of the platform.</summary>
+    /// <summary>The hours among those taken out that were lost in an outage of the platform.</summary>
     public int Excused { get; init; }
 
     /// <summary>24 letters for each factor: <c>a21026=....;a21002=..xx</c>.</summary>
@@ -50,7 +50,7 @@ internal sealed class DayTransmission : IDivisionScoped, IOfEnterprise
     public static string Write(IEnumerable<TransmissionDay> factors) =>
         string.Join(';', factors.OrderBy(each => each.Factor, StringComparer.Ordinal).Select(each => $"{each.Factor}={each.Letters}"));
 
-    /// <summary>Whether another count of the same outlet and day came to the same.</summary>
+    /// <summary>Whether another count of the same outlet and day is equal.</summary>
     public bool SameAs(DayTransmission other) =>
         Cells == other.Cells
         && Rule == other.Rule

@@ -8,7 +8,7 @@ using Rulebook = Qingjian.Judgement.Rulebook;
 
 namespace Qingjian.Monitoring.Counting.Transmission;
 
-/// <summary>Looks up what the house knows about intervals without values: silences, quarantine, values of shorter periods.</summary>
+/// <summary>Looks up what the program knows about intervals without values: silences, quarantine, values of shorter periods.</summary>
 internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings readings, IRawStore raw, LinkBoard links, ReadOutages outages, Rulebook book)
 {
     /// <summary>The outage for which an hour was left out; null when it was withdrawn and the day is not yet counted again.</summary>
@@ -37,7 +37,7 @@ internal sealed class ExplainGaps(MonitoringDb db, GatherHours gather, IReadings
         var (refused, word, minutes, moments) = (0, (string?)null, 0, 0);
         foreach (var station in bound)
         {
-            // What was refused came while the value was due, or within the hour after.
+            // Counts refused packets that arrived while the value was due, or within the following hour.
             var held = new QuarantineQuery
             {
                 Mn = station.Mn,

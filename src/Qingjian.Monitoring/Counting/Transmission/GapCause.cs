@@ -2,7 +2,7 @@ namespace Qingjian.Monitoring.Counting.Transmission;
 
 /// <summary>What is known about an interval without hour values.</summary>
 /// <param name="Registered">A logger in use is bound to the outlet.</param>
-/// <param name="EverHeard">It has spoken at least once.</param>
+/// <param name="EverHeard">The logger has sent data at least once.</param>
 /// <param name="SilentSince">Its line was silent over the interval since this moment (Beijing clock); null when it was not.</param>
 /// <param name="Refused">Packets of it that were held in quarantine during the interval.</param>
 /// <param name="RefusedFor">Word of the commonest refusal.</param>
@@ -10,16 +10,16 @@ namespace Qingjian.Monitoring.Counting.Transmission;
 /// <param name="Moments">Real-time values stored for the interval.</param>
 internal sealed record GapEvidence(bool Registered, bool EverHeard, DateTime? SilentSince, int Refused, string? RefusedFor, int Minutes, int Moments)
 {
-    /// <summary>The platform heard nobody when the first of them was to be sent, since this moment (Beijing clock); null when it did.</summary>
+    /// <summary>The start (Beijing clock) of the platform outage during which the first missing value was to be sent; null when there was no outage.</summary>
     public DateTime? OutageSince { get; init; }
 }
 
-/// <summary>Why hour values are missing, as far as the house can tell from its own records.</summary>
+/// <summary>Why hour values are missing, as far as the program can tell from its own records.</summary>
 /// <param name="Code">not-registered, disabled, never-heard, outage, line-silent, refused, hours-not-sent, not-sent.</param>
 /// <param name="Text">Chinese sentence with numbers.</param>
 internal sealed record GapCause(string Code, string Text)
 {
-    /// <summary>The first thing that explains the interval.</summary>
+    /// <summary>The first cause that explains the interval.</summary>
     public static GapCause Of(GapEvidence known) =>
         known switch
         {

@@ -21,7 +21,7 @@ internal sealed class KeyUnitSet(ISources sources, IStations stations, LinkBoard
 
     public DatasetModel Model => Described;
 
-    /// <summary>Loggers in use that have spoken and are bound to an outlet on that day.</summary>
+    /// <summary>Loggers in use that have sent data and are bound to an outlet on that day.</summary>
     public static List<Station> Speaking(IStations stations, LinkBoard links, DateOnly day) =>
         [
             .. stations.All.Where(station =>

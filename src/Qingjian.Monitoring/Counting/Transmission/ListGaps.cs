@@ -50,7 +50,7 @@ internal static class ListGaps
     {
         Head = ListRates.HeadOf(Title),
         Topic = "transmission",
-        // The page comes cut and sorted, so these only say which headings sort.
+        // The page is already cut and sorted, so these orders only declare which columns are sortable.
         Sort = "-from",
         OnlyOwnOrders = true,
         Orders = { ["from"] = g => g.From, ["hours"] = g => g.Hours },
@@ -73,7 +73,7 @@ internal static class ListGaps
         {
             var (from, to) = await ListRates.Period(query, db, ct);
             var rows = rates.Days(from, to, query.Division).WhereEquals(row => row.OutletId, filter.OutletId).WhereEquals(row => row.EnterpriseId, filter.EnterpriseId);
-            // Whole days cost nothing: only those with something missing are read.
+            // Complete days are skipped: only days with something missing are read.
             var days = await rows.Where(row => row.Received < row.Due)
                 .Select(row => new
                 {

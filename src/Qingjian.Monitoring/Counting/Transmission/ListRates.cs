@@ -19,7 +19,7 @@ internal static class ListRates
     /// <summary>All of the area in one row, with the target and the days that were counted.</summary>
     /// <param name="Target">Share of 1 that is aimed at.</param>
     /// <param name="LastDay">Last day that is closed; null before the first.</param>
-    /// <param name="Since">First day on which values are asked when they came.</param>
+    /// <param name="Since">The first day for which the arrival time of values is checked.</param>
     /// <param name="WindowDays">Days after an hour within which back-fill counts as completed.</param>
     /// <param name="InTimeHour">Hour of the day after until which a value is in time; null under a rule that knows the window alone.</param>
     /// <param name="OutageRuling">How outages of the platform are counted. It is a ruling of this project and no part of the rule.</param>

@@ -4,7 +4,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Counting.Transmission;
 
-/// <summary>Whose rate it is.</summary>
+/// <summary>The level at which rates are grouped.</summary>
 internal enum RateLevel
 {
     County,

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Counting.Transmission;
 internal static class ShowCoverage
 {
     /// <param name="Units">Key units that work.</param>
-    /// <param name="Connected">Of them, those with a logger in use that has spoken and is bound to an outlet today.</param>
+    /// <param name="Connected">The number of those units with a logger in use that has sent data and is bound to an outlet today.</param>
     /// <param name="Missing">Names of those not connected, at most 50.</param>
     internal sealed record AreaLine(
         string Division,

@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Counting.Transmission;
 
-/// <summary>A stretch of time in which a logger said nothing, long enough for an order.</summary>
+/// <summary>A period in which a logger sent nothing, long enough to warrant an order.</summary>
 internal sealed class Silence : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }

@@ -18,7 +18,7 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
 
     /// <param name="Days">Outlets by day.</param>
     /// <param name="Closed">Last day closed before this run.</param>
-    /// <param name="First">First day the house listened.</param>
+    /// <param name="First">First day on which the program was receiving data.</param>
     /// <param name="Cursor">Position reached in the list of changes.</param>
     public sealed record Found(IReadOnlyDictionary<DateOnly, HashSet<string>> Days, DateOnly Closed, DateOnly First, long Cursor);
 
@@ -82,7 +82,7 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
         )
             for (var day = BeijingTime.DayOf(check.TouchedFrom!.Value); day <= closed && BeijingTime.StartOf(day) < check.TouchedTo; day = day.AddDays(1))
                 Put(day, check.OutletId);
-        // A passed check is the last calibration of what is out of control after it, though no period changes with it.
+        // A passed check counts as the last calibration for later out-of-control hours, so it touches its day although no period changes.
         foreach (
             var check in await db.Set<QualityCheck>()
                 .AsNoTracking()
@@ -105,7 +105,7 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
             if (state.Key.Split(' ') is [JudgementState.BoundLate, var outletId, var firstBound, var lastBound])
                 for (var day = DayOf(firstBound); day <= closed && day <= DayOf(lastBound); day = day.AddDays(1))
                     Put(day, outletId);
-        // No count of all outlets comes to one without a logger, so its days are taken up to the last.
+        // The count over all outlets skips outlets without a logger, so their imported days are included here up to the last day.
         foreach (var span in minutes ? await gateway.ImportedSpans.AsNoTracking().Where(span => span.JudgedAt >= after).ToListAsync(ct) : [])
             for (var day = span.FirstDay; day <= last && day <= span.LastDay; day = day.AddDays(1))
                 Put(day, span.OutletId);
@@ -136,7 +136,7 @@ internal sealed class TouchedDays(MonitoringDb db, GatewayDb gateway, IReadings 
             await db.MoveTo(key, value, ct);
     }
 
-    // The first run ever takes up the days that were judged already; there are none in an empty house.
+    // The first run ever takes up the days that were judged already; there are none in an empty installation.
     private async Task<DateOnly> BeforeFirst(DateOnly last, CancellationToken ct) =>
         await new JudgedRows(db).First(LimitPeriod.Hour, ct) is { } slot
         && DateOnly.FromDateTime(JudgedRow.StartOf(LimitPeriod.Hour, slot)) is var day

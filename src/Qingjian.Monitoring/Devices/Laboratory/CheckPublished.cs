@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Devices.Laboratory;
 
-/// <summary>核对公开情况: all that an enterprise has published of a year. Sent again, it replaces what was entered; the trail keeps what changed.</summary>
+/// <summary>核对公开情况: all that an enterprise has published of a year. Sent again, it replaces what was entered; the audit log records what changed.</summary>
 internal static class CheckPublished
 {
     private const int Longest = 200_000;

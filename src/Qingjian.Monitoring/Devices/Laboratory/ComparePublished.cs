@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Devices.Laboratory;
 
-/// <summary>Lays what an enterprise published beside what it had measured.</summary>
+/// <summary>Compares what an enterprise published with what it had measured.</summary>
 internal static class ComparePublished
 {
     public static string OutletOf(ManualResult result) => result.OutletName.Split(' ')[0];

@@ -171,13 +171,13 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
             cells.Fault(Unit, $"单位{UnitText.Shown(typed)}不能换算为{ReadSource.NameOf(code)}的单位{UnitText.Shown(unit)}，请核对。");
             return null;
         }
-        // A limit without its own unit stands in that of the result.
+        // A limit without its own unit has the unit of the result.
         var times = limit is { Unit.Length: > 0 } ? Units.Factor(UnitText.Normalise(limit.Unit), unit) ?? ratio : ratio;
         decimal? measured = reported.Value is { } number ? UserInput.Trimmed(number * ratio) : null;
         var (result, shownUnit) = (reported with { Value = measured }, unit.Length > 0 ? UnitText.Shown(unit) : "");
         var held = limit is null ? null : new Bounds(limit.Lower * times, limit.Upper * times, unit);
         var converted = ConvertedOf(cells, typed, unit);
-        // A blank cell takes nothing away, but a converted value and a conclusion hold only for the result that they were made of.
+        // A blank cell keeps the stored value, but a stored converted value or conclusion is kept only if the result is unchanged.
         var before = stored.GetValueOrDefault((code, BeijingTime.InstantOf(moment), purpose));
         var unchanged =
             before is not null && (before.Value, before.Below, before.Above) == (measured ?? 0, reported.Bound == Bound.Below, reported.Bound == Bound.Above)
@@ -239,7 +239,7 @@ internal sealed class ImportResults(MonitoringDb db, ISources sources, ISourceRu
         };
     }
 
-    // Without a unit of its own it stands in that of the measured value.
+    // A converted value without its own unit has the unit of the measured value.
     private static MeasuredValue? ConvertedOf(Cells cells, string beside, string unit)
     {
         if (cells.Reading(Converted) is not { } read)

@@ -5,15 +5,15 @@ namespace Qingjian.Monitoring.Devices.Laboratory;
 /// <summary>自行监测: each line of the plans in the files of sources against the results that came, by factor and frequency.</summary>
 internal static class ListPlans
 {
-    /// <summary>More lines than this are not looked through at once.</summary>
+    /// <summary>The most plan lines that one request processes.</summary>
     private const int Max = 50_000;
 
     // Nobody can say whether a plan without a frequency was kept.
     private const string Unplanned = "频次未登记";
 
     /// <param name="Due">Spans of the year that are over.</param>
-    /// <param name="Done">Those with a result.</param>
-    /// <param name="Missing">Names of the first ones without.</param>
+    /// <param name="Done">The number of those spans that have a result.</param>
+    /// <param name="Missing">The names of the first spans without a result.</param>
     /// <param name="LastAt">Last sample.</param>
     internal sealed record Row(
         string Id,
@@ -64,7 +64,7 @@ internal static class ListPlans
         CheckPublished.Map(plans);
     }
 
-    // Sorted by what is missing most.
+    // Lists the plan lines, those with the most missing samples first.
     internal static async Task<Outcome<List<Row>>> Read(
         ListQuery query,
         Filter filter,
@@ -109,7 +109,7 @@ internal static class ListPlans
             var (outlet, factor, frequency) = (Answer("outlet"), Answer("factor"), Answer("frequency"));
             if (key.Length > 0 && !UserInput.NameKey(firm.Name + factor + outlet).Contains(key, StringComparison.Ordinal))
                 continue;
-            // A plan that began later wants nothing of this year.
+            // A plan that began in a later year requires no samples in this year.
             if (plan.From?.Year > year)
                 continue;
             if (!spans.TryGetValue((frequency, plan.From), out var due))

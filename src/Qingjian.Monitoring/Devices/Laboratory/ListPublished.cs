@@ -2,15 +2,15 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Devices.Laboratory;
 
-/// <summary>自行监测及信息公开, by enterprise: what its plan wants, what was sampled and what it published, and where these part.</summary>
+/// <summary>自行监测及信息公开, by enterprise: what its plan requires, what was sampled, what it published, and where these differ.</summary>
 internal static class ListPublished
 {
     /// <param name="Id">The enterprise.</param>
-    /// <param name="Due">Samples that the plan wanted in the spans that are over.</param>
+    /// <param name="Due">Samples that the plan required in the spans that are over.</param>
     /// <param name="Done">Those of them that were taken.</param>
     /// <param name="Results">All its own results of the year.</param>
-    /// <param name="Published">Results that it had published; null while nobody has looked.</param>
-    /// <param name="Unchecked">Results of the day on which somebody looked, or later.</param>
+    /// <param name="Published">The number of results it had published; null until somebody has checked.</param>
+    /// <param name="Unchecked">Results sampled on or after the day of the check.</param>
     internal sealed record Row(
         string Id,
         string EnterpriseName,
@@ -25,7 +25,7 @@ internal static class ListPublished
         IReadOnlyList<MonitoringDifference> Differences
     );
 
-    /// <summary>What the form of a check begins with.</summary>
+    /// <summary>The initial values of the form for a publication check.</summary>
     /// <param name="Lines">What was entered last time, a line for each result.</param>
     /// <param name="Measured">The results on record, in the same form.</param>
     /// <param name="Version">0 before the first check.</param>

@@ -2,12 +2,12 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Devices.Laboratory;
 
-/// <summary>手工监测结果 as a list. Its export has the headings of the import, so that it comes back in as changes.</summary>
+/// <summary>手工监测结果 as a list. The export has the headings of the import, so that it can be imported again to make changes.</summary>
 internal static class ListResults
 {
     /// <param name="OutletId">One outlet.</param>
     /// <param name="EnterpriseId">One enterprise.</param>
-    /// <param name="Exceeded">Only those that exceed their limit, or only those that keep it.</param>
+    /// <param name="Exceeded">Only the results that exceed their limit, or only those within it.</param>
     internal sealed record Filter(string? OutletId = null, string? EnterpriseId = null, bool? Exceeded = null);
 
     /// <param name="Value">Only a bound where Below or Above; with Below, 0 says that the report names no detection limit. Show ValueText.</param>

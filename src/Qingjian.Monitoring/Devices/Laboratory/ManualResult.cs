@@ -11,7 +11,7 @@ internal enum ManualPurpose
     [Label("执法监测", Tone.Blue)]
     Enforcement = 2,
 
-    /// <summary>By the enterprise, as its permit wants it.</summary>
+    /// <summary>By the enterprise, as its permit requires.</summary>
     [Label("自行监测", Tone.Blue)]
     Own = 3,
 }
@@ -32,7 +32,7 @@ internal sealed class ManualResult : IDivisionScoped, IOfEnterprise, IVersioned
     /// <summary>When the sample was taken; the beginning of the day where only that is known.</summary>
     public DateTimeOffset SampledAt { get; init; }
 
-    /// <summary>The hour is known too, so that the automatic value of that hour can be laid beside it.</summary>
+    /// <summary>True when the hour is known too, so that the result can be compared with the automatic value of that hour.</summary>
     public bool HourKnown { get; init; }
 
     /// <summary>In <see cref="Unit"/>; the detection limit where <see cref="Below"/>, the end of the range where <see cref="Above"/>.</summary>
@@ -53,7 +53,7 @@ internal sealed class ManualResult : IDivisionScoped, IOfEnterprise, IVersioned
     /// <summary>Unit of the factor at this outlet.</summary>
     public required string Unit { get; init; }
 
-    /// <summary>Limit the report holds it against, in <see cref="Unit"/>: 50, 6-9; empty when it names none.</summary>
+    /// <summary>The limit that the report compares the result with, in <see cref="Unit"/>: 50, 6-9; empty when it names none.</summary>
     public string LimitText { get; set; } = "";
 
     /// <summary>What the report concludes, or what follows from the limit it names; null when it says neither, or "more than" or "less than" leaves it

@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Devices.Laboratory;
 
-/// <summary>How often a plan wants a sample, as spans of the calendar: 每季度 is once in each quarter, on whatever day.</summary>
+/// <summary>How often a plan requires a sample, as spans of the calendar: 每季度 is once in each quarter, on any day.</summary>
 internal static class PlanPeriods
 {
     /// <summary>Name of the span that a Beijing day lies in; null for a frequency that people do not sample at.</summary>
@@ -20,7 +20,7 @@ internal static class PlanPeriods
     /// <param name="frequency">As plans say it.</param>
     /// <param name="year">Calendar year.</param>
     /// <param name="today">The day.</param>
-    /// <param name="since">First day of the plan: a span that ended before it wants nothing. Null for a plan that always was.</param>
+    /// <param name="since">The first day of the plan: a span that ended before it requires no sample. Null for a plan without a start date.</param>
     public static IReadOnlyList<string> Over(string frequency, int year, DateOnly today, DateOnly? since = null)
     {
         List<string> spans = [];

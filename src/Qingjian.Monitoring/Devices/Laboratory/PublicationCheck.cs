@@ -1,9 +1,9 @@
 namespace Qingjian.Monitoring.Devices.Laboratory;
 
-/// <summary>What an enterprise had published of its own monitoring of one year, on the day on which somebody looked.</summary>
+/// <summary>What an enterprise had published of its own monitoring for one year, as of the day on which somebody checked.</summary>
 internal sealed class PublicationCheck : IDivisionScoped, IOfEnterprise, IVersioned
 {
-    /// <summary>Enterprise and year, so that two who look at once cannot both add one.</summary>
+    /// <summary>Made of the enterprise and the year, so that two people checking at once cannot both add a row.</summary>
     public required string Id { get; init; }
     public required string? EnterpriseId { get; init; }
     public required string Division { get; init; }
@@ -24,7 +24,7 @@ internal sealed class PublicationCheck : IDivisionScoped, IOfEnterprise, IVersio
 /// <param name="Value">As it was published, with its unit where it had one.</param>
 internal sealed record PublishedValue(string Outlet, string Factor, string FactorName, DateOnly Day, string Value);
 
-/// <summary>How plan, results and publication can part.</summary>
+/// <summary>The ways in which plan, results and publication can differ.</summary>
 internal enum MonitoringGap
 {
     [Label("公开值不符", Tone.Bad)]
@@ -42,5 +42,5 @@ internal enum MonitoringGap
 
 /// <param name="When">The day of the sample, or the spans without one.</param>
 /// <param name="Measured">The result; empty where there is none.</param>
-/// <param name="Published">The same for what was published.</param>
+/// <param name="Published">The published value; empty where there is none.</param>
 internal sealed record MonitoringDifference(MonitoringGap Kind, string Outlet, string Factor, string When, string Measured, string Published);

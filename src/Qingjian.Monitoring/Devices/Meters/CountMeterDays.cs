@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Devices.Meters;
 /// <summary>Counts the electricity of whole Beijing days, and counts a day anew when readings of it came late.</summary>
 internal sealed class CountMeterDays(MonitoringDb db)
 {
-    /// <param name="meters">Of one enterprise.</param>
+    /// <param name="meters">The meters of one enterprise.</param>
     /// <param name="read">Their power from the beginning of <paramref name="first"/> on.</param>
     /// <param name="first">First day.</param>
     /// <param name="now">Now; today is not counted.</param>

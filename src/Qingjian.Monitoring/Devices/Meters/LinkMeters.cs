@@ -17,7 +17,7 @@ internal sealed class LinkMeters(MonitoringDb db, ISources sources, LiveSignals 
         meters.MapPost("/linkages/{id}/retire", Retire).Requires(Permission.EditSources).WithSummary("停用用电关联规则");
     }
 
-    /// <summary>A new linkage; its id.</summary>
+    /// <summary>Creates a linkage and returns its id.</summary>
     public async Task<Outcome<string>> Enter(LinkageForm form, CancellationToken ct)
     {
         if (await sources.Enterprise(form.EnterpriseId, ct) is not { } enterprise)

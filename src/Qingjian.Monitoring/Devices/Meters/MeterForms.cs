@@ -11,8 +11,8 @@ namespace Qingjian.Monitoring.Devices.Meters;
 /// <param name="CtRatio">Ratio by which the power sent is multiplied, above 0.</param>
 /// <param name="Mn">Registered logger of the enterprise.</param>
 /// <param name="Code">Facility code: d and letters or digits.</param>
-/// <param name="OffShare">Own share for off, 0 to 1.</param>
-/// <param name="IdleShare">Own share for idle, 0 to 1.</param>
+/// <param name="OffShare">This meter's own share of rated power below which it is off, 0 to 1.</param>
+/// <param name="IdleShare">This meter's own share of rated power below which it is idle, 0 to 1.</param>
 /// <param name="Version">Version the page showed; 0 for a new one.</param>
 internal sealed record MeterForm(
     string EnterpriseId,
@@ -51,7 +51,7 @@ internal sealed record LinkageForm(
     long Version = 0
 );
 
-/// <summary>Refuses what cannot be a meter or a linkage.</summary>
+/// <summary>Validates the forms of meters and linkages.</summary>
 internal static partial class MeterForms
 {
     public static Refusal? Fault(MeterForm form, Station? logger, IReadOnlyCollection<MeterPoint> others)

@@ -88,7 +88,7 @@ internal sealed class LinkageViolation : IDivisionScoped, IOfEnterprise
     public DateTimeOffset FromAt { get; set; }
     public DateTimeOffset ToAt { get; set; }
 
-    /// <summary>Still so at the last look.</summary>
+    /// <summary>True when the violation was still continuing at the last check.</summary>
     public bool GoingOn { get; set; }
 
     /// <summary>Electricity of production meanwhile.</summary>
@@ -101,10 +101,10 @@ internal sealed class LinkageViolation : IDivisionScoped, IOfEnterprise
     public required string Rule { get; init; }
     public DateTimeOffset FoundAt { get; init; }
 
-    /// <summary>When it made a clue; null when it made none.</summary>
+    /// <summary>When the violation was reported as a clue; null when it was not.</summary>
     public DateTimeOffset? ToldAt { get; set; }
 
-    /// <summary>Later data say otherwise.</summary>
+    /// <summary>When the violation was withdrawn because later data contradict it.</summary>
     public DateTimeOffset? WithdrawnAt { get; set; }
 }
 

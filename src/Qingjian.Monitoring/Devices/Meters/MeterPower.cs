@@ -6,7 +6,8 @@ namespace Qingjian.Monitoring.Devices.Meters;
 /// <summary>Active power of meters, from the readings as they came.</summary>
 internal sealed class MeterPower(IReadings readings)
 {
-    /// <summary>In order of time, in kW on the primary side. Reaches back before <paramref name="from"/> as far as one reading may speak.</summary>
+    /// <summary>The power readings by meter, in order of time, in kW on the primary side. Reaches back before <paramref name="from"/> by as long as one reading
+    /// stays valid.</summary>
     public IReadOnlyDictionary<string, IReadOnlyList<PowerReading>> Of(
         IReadOnlyCollection<MeterPoint> meters,
         DateTimeOffset from,

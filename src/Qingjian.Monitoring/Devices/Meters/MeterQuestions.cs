@@ -5,7 +5,7 @@ using Qingjian.Monitoring.Devices.Meters.Controls;
 
 namespace Qingjian.Monitoring.Devices.Meters;
 
-/// <summary>Answers other rooms about electricity.</summary>
+/// <summary>Answers other modules' queries about electricity.</summary>
 internal sealed class MeterQuestions(MonitoringDb db, MeterPower power, Rulebook book) : IElectricity
 {
     private IQueryable<LinkageViolation> Violations => db.Set<LinkageViolation>().AsNoTracking().Where(v => v.WithdrawnAt == null);

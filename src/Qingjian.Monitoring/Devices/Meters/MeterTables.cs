@@ -2,7 +2,7 @@ using Qingjian.Monitoring.Devices.Meters.Controls;
 
 namespace Qingjian.Monitoring.Devices.Meters;
 
-/// <summary>How the rows of electricity monitoring lie in the tables.</summary>
+/// <summary>The table mapping of electricity monitoring.</summary>
 internal static class MeterTables
 {
     public static void Map(ModelBuilder model)

@@ -19,7 +19,7 @@ internal sealed class RegisterMeter(MonitoringDb db, ISources sources, IStations
         meters.MapPost("/{id}/retire", Retire).Requires(Permission.EditSources).WithSummary("停用用电监测点");
     }
 
-    /// <summary>A new meter; its id.</summary>
+    /// <summary>Registers a meter and returns its id.</summary>
     public async Task<Outcome<string>> Enter(MeterForm form, CancellationToken ct)
     {
         if (await sources.Enterprise(form.EnterpriseId, ct) is not { } enterprise)

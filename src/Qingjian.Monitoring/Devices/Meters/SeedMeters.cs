@@ -5,7 +5,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Devices.Meters;
 
-/// <summary>Furnishes the demo city with meters, linkages and two control orders, through the same acts as people.</summary>
+/// <summary>Seeds the demo city with meters, linkages and two control orders, through the same actions that users take.</summary>
 internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMeter register, LinkMeters link, IssueControl issue)
 {
     public static async Task Run(IServiceProvider services, string file, CancellationToken ct)
@@ -34,7 +34,7 @@ internal sealed class SeedMeters(MonitoringDb db, ISources sources, RegisterMete
         if (plants.Count == 0)
             return;
 
-        // Four days of ten: the simulated plants know them too.
+        // The orders cover four days in every ten; the simulated plants follow the same schedule.
         var yesterday = db.Today.DayNumber - 1;
         var first = DateOnly.FromDayNumber(yesterday - yesterday % 10);
         var (from, to) = (BeijingTime.StartOf(first), BeijingTime.StartOf(first.AddDays(4)));

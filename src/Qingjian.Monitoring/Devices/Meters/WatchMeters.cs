@@ -4,8 +4,8 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Devices.Meters;
 
-/// <summary>用电巡查: finds stretches in which treatment was out of step with production, and counts the electricity of days. Each run looks at the last hours
-/// once more, and now and then at the last days, so that readings which come late are held against what was found.</summary>
+/// <summary>用电巡查: finds stretches in which treatment was out of step with production, and counts the electricity of days. Each run rechecks the last hours, and
+/// now and then the last days, so that late readings can correct earlier findings.</summary>
 [Job("用电巡查")]
 internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterDays days, Rulebook book, WatchMeters.Pace pace, LiveSignals live) : IRecurringJob
 {
@@ -16,7 +16,7 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
         DeepEvery = TimeSpan.FromHours(6),
         Young = TimeSpan.FromHours(1);
 
-    /// <summary>When it last looked far back.</summary>
+    /// <summary>Remembers when the last days were last rechecked.</summary>
     internal sealed class Pace
     {
         public DateTimeOffset Deep { get; set; }
@@ -59,7 +59,7 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
         CancellationToken ct
     )
     {
-        // Until the newest reading, not until now: the last one goes on speaking, but whether a stretch ended is not known yet.
+        // Check only up to the newest reading, not up to now: that reading stays valid for a while, but whether a stretch has ended is not known yet.
         var newest = linkage
             .Production.Concat(linkage.Treatment)
             .SelectMany(id => read.GetValueOrDefault(id) ?? [])
@@ -82,7 +82,7 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
             .OrderBy(row => row.FromAt)
             .ToListAsync(ct);
         List<string> changes = [];
-        // What began before the look was found by an earlier one; here only its end can be seen.
+        // A violation that began before this window was found by an earlier run; this run can only find its end.
         foreach (var old in known.Where(row => row.FromAt <= from && row.GoingOn))
         {
             var rest = all.Where(finding => finding.Fault == old.Fault && finding.From == from).Select(finding => (DateTimeOffset?)finding.To).FirstOrDefault();
@@ -155,7 +155,7 @@ internal sealed class WatchMeters(MonitoringDb db, MeterPower power, CountMeterD
             ];
     }
 
-    // A plant that does it every night makes one clue, not thirty.
+    // Limits how often a linkage raises a clue, so that a plant that offends every night causes one clue, not thirty.
     private async Task<bool> ClueDue(MeterLinkage linkage, DateTimeOffset now, ElectricityRule rule, CancellationToken ct)
     {
         var since = now.AddDays(-rule.ClueAgainDays);

@@ -11,12 +11,12 @@ namespace Qingjian.Monitoring.Devices.Samplers;
 /// <param name="SampledAt">By the logger's clock.</param>
 internal sealed record BottleUpload(string Qn, int VaseNo, DateTimeOffset SampledAt, DateTimeOffset ReceivedAt);
 
-/// <summary>Reads the uploads of bottles from the raw store, so one that was answered is found after a crash and by any program of a cluster.</summary>
+/// <summary>Reads the uploads of bottles from the raw store, so that an acknowledged upload is found after a crash and by any program of a cluster.</summary>
 internal sealed class BottleUploads(IRawStore raw, ProtocolRules rules, LinkBoard links)
 {
     private const int Max = 500;
 
-    // One known library of loggers sends the bottle under the number of the daily data.
+    // One known logger library sends the bottle under the command number of the daily data.
     private static readonly int[] Numbers = [3015, 2031];
 
     private static readonly TimeSpan Back = TimeSpan.FromDays(7),
@@ -25,8 +25,8 @@ internal sealed class BottleUploads(IRawStore raw, ProtocolRules rules, LinkBoar
 
     private readonly ConcurrentDictionary<string, (long Count, DateTimeOffset Until)> watched = new();
 
-    /// <summary>Whether to ask the store: for a minute after the line has counted such a packet, which it does before the commit, and once an hour
-    /// for those that were released from the quarantine.</summary>
+    /// <summary>Whether to query the store: for a minute after the connection has counted such a packet (counting precedes the commit), and once an hour to
+    /// catch packets released from quarantine.</summary>
     public bool MayHaveNew(string mn, DateTimeOffset now)
     {
         var counts = links.Find(mn)?.Look(null, now).Counts;
@@ -39,7 +39,7 @@ internal sealed class BottleUploads(IRawStore raw, ProtocolRules rules, LinkBoar
         return now <= watched[mn].Until;
     }
 
-    /// <summary>Those of the last days, in the order of their arrival.</summary>
+    /// <summary>The uploads of the last days, in order of arrival.</summary>
     public List<BottleUpload> Of(string mn, DateTimeOffset now)
     {
         var keys = Numbers.SelectMany(number =>

@@ -3,7 +3,7 @@ namespace Qingjian.Monitoring.Devices.Samplers;
 /// <summary>Writes who held a sample, with seal, remark and photos.</summary>
 internal sealed class Custody(FileStore files)
 {
-    /// <summary>One more line of the chain; refused when a photo is unknown.</summary>
+    /// <summary>Adds a step to the chain of custody; refused when a photo is unknown.</summary>
     public async Task<Refusal?> Pass(Sample sample, SampleStateMachine.Request request, UnitOfWork work)
     {
         List<string> photos = [.. (request.FileIds ?? []).Distinct()];

@@ -7,7 +7,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Devices.Samplers;
 
-/// <summary>留样跟踪: sends orders to the loggers, follows the conversations to the bottle number, and notes samples that are past keeping.</summary>
+/// <summary>留样跟踪: sends orders to the loggers, follows each conversation until the bottle number arrives, and marks samples whose storage time has
+/// expired.</summary>
 [Job("留样跟踪")]
 internal sealed partial class FollowSampling(
     MonitoringDb db,
@@ -57,7 +58,7 @@ internal sealed partial class FollowSampling(
             (task.State, task.ConversationId, task.AskedAt) = (SampleTaskState.Asked, conversation, db.Now);
             await Write(task, $"已向{sampler.EnterpriseName}的数采仪下发留样命令", ct);
         }
-        // Another command under way or a line that is down passes; after the time of the rule it is too late for this water.
+        // A busy logger or a lost connection is temporary, so sending is retried; after the time set by the rule it is too late to sample this water.
         else if (db.Now - task.RequestedAt >= rule.AnswerWithin)
             await Fail(task, sampler, why.Message, ct);
     }

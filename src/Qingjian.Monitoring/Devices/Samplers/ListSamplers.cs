@@ -4,7 +4,7 @@ namespace Qingjian.Monitoring.Devices.Samplers;
 internal static class ListSamplers
 {
     /// <param name="Full">Samples in the sampler, expired ones included.</param>
-    /// <param name="Expired">Those past keeping.</param>
+    /// <param name="Expired">The samples whose storage time has expired.</param>
     /// <param name="LastAt">When it last filled a bottle.</param>
     internal sealed record Row(
         string Id,

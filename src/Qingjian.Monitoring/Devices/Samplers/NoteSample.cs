@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Devices.Samplers;
 
-/// <summary>What happens to a sample that nobody takes: it is past keeping, or its bottle is filled again.</summary>
+/// <summary>Records what happens to a sample that nobody collects: its storage time expires, or its bottle is filled again.</summary>
 internal class NoteSample : EntityAction<Sample, string>
 {
     /// <param name="entity">The sample.</param>

@@ -3,7 +3,7 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Devices.Samplers;
 
-/// <summary>下达留样: an officer fills a bottle from afar.</summary>
+/// <summary>下达留样: an officer orders a bottle to be filled remotely.</summary>
 internal static class OrderSample
 {
     /// <param name="Reason">Why.</param>
@@ -62,7 +62,7 @@ internal static class OrderSample
     }
 }
 
-/// <summary>超标自动留样: a verdict of the triggers of the rule fills a bottle of the outlet's sampler. When a guard says no, that is kept too.</summary>
+/// <summary>超标自动留样: a verdict with one of the rule's triggers fills a bottle of the outlet's sampler. An order that a guard refuses is stored too.</summary>
 [StoredName("Qingjian.Monitoring.Samplers.RetainSample", Title = "超标留样")]
 internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Rulebook book, LiveSignals live) : IHandle<VerdictReached>
 {
@@ -72,7 +72,7 @@ internal sealed class RetainSample(MonitoringDb db, SamplingGuard guard, Ruleboo
             return;
         if (await db.Set<Sampler>().AsNoTracking().FirstOrDefaultAsync(each => each.OutletId == message.OutletId && each.Automatic, ct) is not { } sampler)
             return;
-        // The water of a day long gone is not there any more.
+        // Skip old verdicts, because the water they refer to is gone.
         if (db.Now - message.Start > TimeSpan.FromHours(message.Period == "day" ? 48 : 3))
             return;
         if (await db.Set<SampleTask>().AnyAsync(each => each.VerdictId == message.VerdictId, ct))
@@ -123,7 +123,7 @@ internal sealed class SamplingGuard(MonitoringDb db, Rulebook book)
             return Refusal.Of("no-rule-on-day", $"{day:yyyy-MM-dd}没有施行中的自动留样设置，请系统管理员核对服务器的日期。");
         var last = await db.Set<SampleTask>()
             .Where(each => each.SamplerId == sampler.Id && each.State != SampleTaskState.Refused && each.State != SampleTaskState.Failed)
-            // Or a plant could keep orders away by filling bottles itself.
+            // Unordered samples are ignored; otherwise a plant could block orders by filling bottles itself.
             .Where(each => each.Kind != SampleKind.Unordered)
             .OrderByDescending(each => each.RequestedAt)
             .Select(each => (DateTimeOffset?)each.RequestedAt)

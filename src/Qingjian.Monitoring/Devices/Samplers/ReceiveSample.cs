@@ -1,6 +1,7 @@
 namespace Qingjian.Monitoring.Devices.Samplers;
 
-/// <summary>实验室接收. A seal that is not the one put on is not refused but has to be explained: the laboratory saw what it saw.</summary>
+/// <summary>实验室接收. A seal number that differs from the original is not refused but has to be explained, because the laboratory records what it actually
+/// saw.</summary>
 internal sealed class ReceiveSample(Custody custody) : EntityAction<Sample, SampleStateMachine.Request>
 {
     public override async Task<Refusal?> Execute(Sample entity, SampleStateMachine.Request request, UnitOfWork work)

@@ -11,7 +11,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Workflow<
     private static readonly TimeSpan BeforeOrder = TimeSpan.FromMinutes(5),
         AfterOrder = TimeSpan.FromHours(1);
 
-    /// <summary>Takes the uploads of one logger that are not recorded yet. Nearly always it has one sampler.</summary>
+    /// <summary>Records the uploads of one logger that are not recorded yet. A logger nearly always has only one sampler.</summary>
     public async Task KeepUploaded(IReadOnlyList<Sampler> samplers, IReadOnlyList<BottleUpload> uploads, SamplingRule rule, CancellationToken ct)
     {
         if (uploads.Count == 0)
@@ -35,7 +35,7 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Workflow<
                 continue;
             var order = await OrderOf(upload, tasks, ct) ?? await OrderOf(upload with { SampledAt = upload.SampledAt - clockOff }, tasks, ct);
             var sampler = samplers.First(each => order is null || each.Id == order.SamplerId);
-            // A number that cannot be right does not use the order up.
+            // An impossible bottle number does not complete the order.
             var task = order is not null && Has(sampler, upload.VaseNo) ? order : db.Add(Unordered(sampler, upload)).Entity;
             if (order is null && samplers.Count > 1)
                 await Reject(task, sampler, upload.VaseNo, $"数采仪上报了{upload.VaseNo}号瓶，但它接有多台采样器，分不清是哪一台，请到现场核对。", ct);
@@ -44,7 +44,8 @@ internal sealed class RecordBottle(MonitoringDb db, GatewayDb gateway, Workflow<
         }
     }
 
-    // Within a conversation a logger may use a QN of its own and name no time, so that the sample's number is another.
+    // Whether the task has already recorded this bottle. Within a conversation a logger may use its own QN and give no time, in which case the sample's number
+    // differs.
     private static bool Brought(SampleTask task, BottleUpload upload) =>
         task.VaseNo == upload.VaseNo
         && (task.Qn == upload.Qn || task.ConversationId is not null && upload.ReceivedAt >= task.RequestedAt && upload.ReceivedAt <= task.EndedAt);

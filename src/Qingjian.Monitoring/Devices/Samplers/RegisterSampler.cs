@@ -25,7 +25,7 @@ internal sealed class RegisterSampler(MonitoringDb db, ISources sources, IStatio
         samplers.MapPut("/{id}", Change).Requires(Permission.EditSources).WithSummary("修改自动采样器");
     }
 
-    /// <summary>A new sampler; its id.</summary>
+    /// <summary>Registers a sampler and returns its id.</summary>
     public async Task<Outcome<string>> Enter(Form form, CancellationToken ct)
     {
         if (await sources.Outlet(form.OutletId, ct) is not { Medium: Medium.Water } outlet)

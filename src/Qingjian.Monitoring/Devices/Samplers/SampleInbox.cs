@@ -2,7 +2,7 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Monitoring.Devices.Samplers;
 
-/// <summary>Samplers whose bottles are all full, for officers. The samples themselves lie there by their life.</summary>
+/// <summary>Inbox entries for officers about samplers whose bottles are all full. The samples themselves reach the inbox through their state machine.</summary>
 internal sealed class SampleInbox(MonitoringDb db) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["留样"];

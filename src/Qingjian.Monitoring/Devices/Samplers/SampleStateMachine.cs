@@ -32,7 +32,7 @@ internal enum SampleState
     Overwritten = 7,
 }
 
-/// <summary>The life of a sample (样品流转).</summary>
+/// <summary>The state machine of a sample (样品流转).</summary>
 internal static class SampleStateMachine
 {
     /// <summary>What is sent with each step.</summary>
@@ -40,7 +40,7 @@ internal static class SampleStateMachine
     /// <param name="SealNo">Number of the seal; asked for when taken and when received.</param>
     /// <param name="To">Who takes it over; asked for at a hand-over.</param>
     /// <param name="Note">Remark; asked for when discarded or when the seal differs.</param>
-    /// <param name="FileIds">Photos already sent up.</param>
+    /// <param name="FileIds">Photos that have already been uploaded.</param>
     /// <param name="ResultValue">Laboratory value.</param>
     /// <param name="ResultUnit">Its unit.</param>
     /// <param name="ReportNo">Number of the report.</param>
@@ -55,7 +55,7 @@ internal static class SampleStateMachine
         string? ReportNo = null
     ) : IRequest;
 
-    /// <summary>Its acts.</summary>
+    /// <summary>The actions on a sample.</summary>
     public static readonly StateMachine<Sample, SampleState> Table = new StateMachine<Sample, SampleState>("sample", "样品", refusal: "sample-moved", topic: "samplers")
         .UserAction<TakeSample, Request>("take", "取样封存", Permission.CheckOrders, From(Full, Expired).To(Taken))
         .UserAction<HandOverSample, Request>("hand-over", "交接", Permission.CheckOrders, From(Taken))

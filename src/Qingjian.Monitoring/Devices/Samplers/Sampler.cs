@@ -50,7 +50,7 @@ internal enum SampleTaskState
     /// <summary>失败.</summary>
     Failed = 4,
 
-    /// <summary>未下发: a guard said no.</summary>
+    /// <summary>未下发: a guard refused the order.</summary>
     Refused = 5,
 }
 
@@ -125,7 +125,7 @@ internal sealed class Sample : IStateful<SampleState>, IOfEnterprise
     [FormField("检测报告编号")]
     public string? ReportNo { get; set; }
 
-    /// <summary>Who held it, as the laboratory's papers want it.</summary>
+    /// <summary>The chain of custody, as the laboratory's records require it.</summary>
     public IReadOnlyList<CustodyStep> Custody { get; set; } = [];
     public long Version { get; set; }
 

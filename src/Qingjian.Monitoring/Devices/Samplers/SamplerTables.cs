@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Devices.Samplers;
 
-/// <summary>How the rows of automatic sampling lie in the tables.</summary>
+/// <summary>The table mapping of automatic sampling.</summary>
 internal static class SamplerTables
 {
     public static void Map(ModelBuilder model)

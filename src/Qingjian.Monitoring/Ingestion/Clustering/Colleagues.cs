@@ -6,13 +6,13 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Monitoring.Ingestion.Clustering;
 
-/// <summary>A gateway or worker as it last said of itself.</summary>
+/// <summary>A gateway or worker as it last reported itself.</summary>
 /// <param name="Gateway">Null where it does not listen.</param>
 /// <param name="ListeningSince">Since when it has taken packets without a longer break.</param>
-/// <param name="Lanes">Those it holds; null where it is no worker.</param>
+/// <param name="Lanes">The lanes it holds; null where it is not a worker.</param>
 internal sealed record Colleague(string Name, GatewayReport? Gateway, DateTimeOffset? ListeningSince, int[]? Lanes);
 
-/// <summary>Which gateways and workers of the cluster are there. Each says so every second.</summary>
+/// <summary>Tracks which gateways and workers of the cluster are running. Each reports itself every second.</summary>
 internal sealed class Colleagues(
     MainDatabase database,
     Node node,
@@ -23,10 +23,10 @@ internal sealed class Colleagues(
     ILogger<Colleagues> log
 ) : ClusterLoop(node.Clustered, TimeSpan.FromSeconds(1), log)
 {
-    // As long as a lease outlives a machine that fell silent.
+    // Equal to the time for which a lease outlives a machine that has fallen silent.
     private static readonly TimeSpan Silent = TimeSpan.FromSeconds(15);
 
-    // A fail-over takes less, and no logger counts as offline for it.
+    // A fail-over takes less time than this, and no logger counts as offline because of one.
     private static readonly TimeSpan LongerBreak = TimeSpan.FromMinutes(2);
 
     private readonly KeptSession session = new(database, $"qingjian {node.Name} colleagues");
@@ -36,7 +36,7 @@ internal sealed class Colleagues(
 
     private sealed record Seen(IReadOnlyList<Colleague> Present, long At);
 
-    /// <summary>By name, this program among them. Nobody while it cannot ask.</summary>
+    /// <summary>The running programs by name, including this one. Empty while this program cannot query the database.</summary>
     public IReadOnlyList<Colleague> Present => seen is var last && Stopwatch.GetElapsedTime(last.At) < Silent ? last.Present : [];
 
     /// <summary>False in the first moment after the start.</summary>
@@ -78,7 +78,7 @@ internal sealed class Colleagues(
             storingAt = Stopwatch.GetTimestamp();
     }
 
-    // The others need not wait for its silence.
+    // Announces the shutdown, so that the others need not wait for the timeout.
     public override async Task StopAsync(CancellationToken ct)
     {
         await base.StopAsync(ct);

@@ -8,8 +8,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Clustering;
 
-/// <summary>Joins the gateways of a cluster to its workers. Whoever stores packets or period values tells so; a worker fills the readings of his lanes
-/// when he hears of packets, and each second anyway.</summary>
+/// <summary>Connects the gateways of a cluster to its workers. A program that stores packets or period values sends a notification; a worker fills the readings
+/// of its lanes when notified of packets, and every second anyway.</summary>
 internal sealed class FillLanes(
     Node node,
     ClusterNotifications news,

@@ -4,8 +4,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Monitoring.Ingestion.Clustering;
 
-/// <summary>Deals the lanes to the workers that are there, in the order of their names. Each lets go of what is no longer his, and takes the lease of what is
-/// as soon as it is free.</summary>
+/// <summary>Distributes the lanes among the running workers in the order of their names. Each worker releases the lanes that are no longer assigned to it, and
+/// takes the lease of an assigned lane as soon as it is free.</summary>
 internal sealed class HoldLanes(Node node, Leases leases, Colleagues colleagues, OwnLanes own, ArrivedReadings arrivals, ILogger<HoldLanes> log)
     : ClusterLoop(node.Clustered && node.Plays(NodeRoles.Worker), TimeSpan.FromMilliseconds(500), log)
 {

@@ -4,8 +4,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Monitoring.Ingestion.Clustering;
 
-/// <summary>When this program began to listen: a silence that it slept through itself is nobody's fault. In a cluster, when the longest listening of its
-/// gateways began; now while there is none.</summary>
+/// <summary>When this program began to listen; a silence during its own downtime is nobody's fault. In a cluster, when the longest-listening gateway began, or
+/// the current time if none is listening.</summary>
 internal sealed class ListeningSince(Node node, Colleagues colleagues, GatewayService gateway, GatewayHealth health, TimeProvider clock) : IHostedService
 {
     private DateTimeOffset started;

@@ -8,7 +8,7 @@ internal sealed class OwnLanes(Node node)
 {
     private volatile int bits = node.Clustered ? 0 : Lanes.All.Bits;
 
-    /// <summary>Whether other programs may have some.</summary>
+    /// <summary>Whether other programs may hold some of the lanes.</summary>
     public bool Shared => node.Clustered;
 
     public Lanes Mine

@@ -13,7 +13,7 @@ internal sealed record Errand(string Mn, int Command, IReadOnlyDictionary<string
 {
     public const string Topic = "line.errands";
 
-    /// <summary>Who asked, as far as his audit record tells.</summary>
+    /// <summary>The caller who requested the command, with the details that the audit record needs.</summary>
     public Caller Asker() => new(In.PersonId, AskedBy, In.Id, In.Title, null, null, In.Division, null, In.Address);
 
     internal sealed record Post(string Id, string Title, string PersonId, string Division, string? Address);
@@ -22,7 +22,7 @@ internal sealed record Errand(string Mn, int Command, IReadOnlyDictionary<string
     internal sealed record Answer(string? Conversation, Refusal? Refusal);
 }
 
-/// <summary>Has a command sent by the program that holds the connection of its logger, and waits until that has begun or refused it.</summary>
+/// <summary>Routes a command to the program that holds the connection of its logger, and waits until that program has started or refused it.</summary>
 internal sealed class RouteCommands(Conversations here, LinkBoard links, MainDatabase database, ClusterNotifications news, SecretBox box) : IStationCommands
 {
     private static readonly TimeSpan TakenWithin = TimeSpan.FromSeconds(15),

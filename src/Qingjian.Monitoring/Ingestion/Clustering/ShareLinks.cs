@@ -6,8 +6,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Monitoring.Ingestion.Clustering;
 
-/// <summary>Makes one board of the lines of all gateways: each program writes its own part of a line, and takes up those of the others. A connection that came
-/// or went is told within a second; counts the less often, the more lines there are.</summary>
+/// <summary>Merges the lines of all gateways into one board: each program writes its own part of a line and reads the parts of the others. A new or closed
+/// connection is published within a second; counts are published less often the more lines there are.</summary>
 internal sealed class ShareLinks(MainDatabase database, Node node, Colleagues colleagues, LinkBoard links, LiveSignals live, ILogger<ShareLinks> log)
     : ClusterLoop(node.Clustered, TimeSpan.FromSeconds(1), log)
 {
@@ -39,7 +39,7 @@ internal sealed class ShareLinks(MainDatabase database, Node node, Colleagues co
         }
         catch
         {
-            // The next server may not have all that this one showed.
+            // After a fail-over, the next database server may lack some of what this one returned, so everything is read again.
             beats.Clear();
             throw;
         }
@@ -49,7 +49,7 @@ internal sealed class ShareLinks(MainDatabase database, Node node, Colleagues co
     {
         if (!begun)
         {
-            // Those of its run before.
+            // Clears the connections left over from this program's previous run.
             await using var cut = connection.Command(
                 $"UPDATE monitoring_link_part SET connections = 0, beat = {NextBeat} WHERE node = $1 AND connections > 0",
                 node.Name
@@ -121,7 +121,7 @@ internal sealed class ShareLinks(MainDatabase database, Node node, Colleagues co
             live.Raise("packets");
     }
 
-    // The gateway has ended before this: what it counted last is written too.
+    // The gateway has already stopped, so its last counts are written too.
     public override async Task StopAsync(CancellationToken ct)
     {
         await base.StopAsync(ct);

@@ -7,7 +7,7 @@ using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Monitoring.Ingestion.Damage;
 
-/// <summary>The part of the installation's check that reads every block. Packets that have no check sum are held against their seals.</summary>
+/// <summary>The part of the installation's check that reads every block. Packets that have no check sum are compared with their seals.</summary>
 internal sealed class CheckBlocks(MonitoringDb db, GatewayDb gateway, StoredBlocks stored, DamagedChunks chunks, DamagedHours hours) : IKeptEvidence
 {
     private const int DigestsAtOnce = 50_000;
@@ -44,7 +44,7 @@ internal sealed class CheckBlocks(MonitoringDb db, GatewayDb gateway, StoredBloc
     {
         var (digests, last, began) = (new List<(long Id, string Digest)>(), 0L, db.Now.ToUnixTimeMilliseconds());
         var lastSealed = await gateway.RawSeals.MaxAsync(seal => (long?)seal.LastPacket, ct) ?? 0;
-        // It does not run after the packets that come meanwhile.
+        // Packets that arrive during the check are not included.
         foreach (var chunk in stored.Chunks(0).TakeWhile(chunk => chunk.ReceivedUntil <= began || chunk.First <= new RawId(lastSealed).Chunk))
         {
             ct.ThrowIfCancellationRequested();
@@ -59,7 +59,7 @@ internal sealed class CheckBlocks(MonitoringDb db, GatewayDb gateway, StoredBloc
         await Compare(digests, check, ct);
     }
 
-    // Compares the seals whose packets are all among the digests, and leaves those digests that lie behind the last of them.
+    // Verifies the seals whose packets are all among the digests, and keeps only the digests that come after the last such seal.
     private async Task Compare(List<(long Id, string Digest)> digests, RowCheck check, CancellationToken ct)
     {
         if (digests is not [var (first, _), ..])

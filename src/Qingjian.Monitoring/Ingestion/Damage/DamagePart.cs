@@ -2,7 +2,7 @@ using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Monitoring.Ingestion.Damage;
 
-/// <summary>Tells the administrator of damaged blocks. It is an alarm until he has acknowledged each.</summary>
+/// <summary>Reports damaged blocks to the administrator. The report is an alarm until he has acknowledged every block.</summary>
 internal sealed class DamagePart(MonitoringDb db) : IHealthSource
 {
     private const int MaxNamed = 3;

@@ -36,7 +36,7 @@ internal sealed class DamagedBlock : IStateful<DamagedBlockState>, IInstallation
     /// <summary>The first commit of a block of packets, or the start of a block of hours as its store counts it.</summary>
     public long Start { get; init; }
 
-    /// <summary>Of its file or partition, as 2026-11.</summary>
+    /// <summary>The month of its file or partition, such as 2026-11.</summary>
     public required string Month { get; init; }
 
     /// <summary>When its packets were received, or which hours it holds.</summary>

@@ -4,7 +4,7 @@ using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Monitoring.Ingestion.Damage;
 
-/// <summary>Says what a damaged block held, from what is stored beside it.</summary>
+/// <summary>Describes what a damaged block contained, using the data stored alongside it.</summary>
 internal static class DescribeDamage
 {
     private const int CountedAtOnce = 200;

@@ -3,8 +3,8 @@ using Qingjian.Monitoring.Ingestion.Readings;
 
 namespace Qingjian.Monitoring.Ingestion.Damage;
 
-/// <summary>Reads a slice of the stored blocks each hour, round and round, so that damage is found while backups from before it still exist. It also reads the
-/// recorded ones again.</summary>
+/// <summary>Reads a slice of the stored blocks each hour, cycling through them all, so that damage is found while earlier backups still exist. It also rereads
+/// the blocks recorded as damaged.</summary>
 [Job("巡检归档数据")]
 internal sealed class LookForDamage(MonitoringDb db, Workflow<DamagedBlock> workflow, IRawStore raw, StoredBlocks stored, DamagedHours hours) : IRecurringJob
 {
@@ -28,12 +28,12 @@ internal sealed class LookForDamage(MonitoringDb db, Workflow<DamagedBlock> work
             hours.Met(new(mn, start!.Value));
         await db.MoveTo(HourCursor, start ?? 0, ct);
 
-        // Readers do not go back for what they passed over, so no record ends before the administrator has seen it.
+        // Readers do not return to blocks that they skipped, so a damage record is ended only after the administrator has acknowledged it.
         var recorded = await db.Set<DamagedBlock>().AsNoTracking().Where(block => block.State == DamagedBlockState.Acknowledged).ToListAsync(ct);
         await workflow.RunOnEach<EndDamage, EmptyRequest>(recorded.Where(IsReadable).Select(block => block.Id), block => new(block.Version), ct);
     }
 
-    // Returns where the next run goes on.
+    // Returns the position from which the next run continues.
     private long ReadPackets(long after)
     {
         for (var read = 0; read < ChunksAtOnce; read++)

@@ -29,7 +29,7 @@ internal sealed class RecordDamage(
         if (lease is null)
             return;
         var known = (await Recorded.ToListAsync(ct)).Select(block => (block.Mn, block.Start)).ToHashSet();
-        // Each is read once more, because it may have been put back since it was met.
+        // Each block is read once more, because it may have been restored since the damage was detected.
         var chunks = raw.Blocks.Damaged.Where(chunk => !known.Contains(("", chunk.First)) && raw.Blocks.Holding(chunk.First) is { IsDamaged: true });
         var ofHours = hours.All.Where(block => !known.Contains((block.Mn, block.Start)) && stored.Hours(block.Start, block.Mn) is [{ Sound: false }]);
         foreach (var block in DescribeDamage.Of(raw.Blocks, chunks, db.Now, ct).Concat(ofHours.Select(block => DescribeDamage.Of(block, db.Now))))

@@ -22,7 +22,7 @@ internal sealed class StoredBlocks : IDisposable
 
     private bool InPostgres => database.Kind == StorageKind.Postgres;
 
-    /// <summary>The chunks behind a commit, in order.</summary>
+    /// <summary>The chunks after a commit, in order.</summary>
     public IEnumerable<RawChunk> Chunks(long after)
     {
         if (InPostgres && !Has("monitoring.raw_chunk"))

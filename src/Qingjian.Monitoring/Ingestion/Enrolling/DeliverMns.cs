@@ -43,7 +43,7 @@ internal sealed class DeliverMns(
         return assigned.Exists(row => row is { State: LoggerEnrolmentState.Assigned, SentAt: not null });
     }
 
-    // The command carries the registered password, so it goes only to somebody who has shown it.
+    // Returns why the MN must not be sent, or null. The command contains the registered password, so it goes only to an applicant that has presented it.
     private string? Against(Applicant applicant, Station station) =>
         !CryptographicOperations.FixedTimeEquals(applicant.Last.Password, station.Password.Span) ? WrongPassword
         : !addresses.MaySpeakTo(station, applicant.Session.Peer) ? $"来源地址 {applicant.Session.Peer} 未经核实，MN 没有下发；请在该数采仪的链路页核实这个地址"
@@ -84,7 +84,7 @@ internal sealed class DeliverMns(
         return null;
     }
 
-    // Once for each attempt, or a stranger could fill the history. When the password has been corrected, the next obstacle takes its place.
+    // Records one obstacle per attempt; otherwise a stranger could flood the history. Once the password has been corrected, the next obstacle replaces it.
     private async Task NoteTrouble(LoggerEnrolment row, string trouble, CancellationToken ct)
     {
         if (row.Trouble is not (null or WrongPassword) || row.Trouble == trouble)

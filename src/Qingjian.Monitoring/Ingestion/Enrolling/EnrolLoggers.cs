@@ -4,7 +4,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Monitoring.Ingestion.Enrolling;
 
-/// <summary>Each gateway serves the applicants that are connected to it, once a second, however many packets they send. Without any it asks nothing.</summary>
+/// <summary>Each gateway serves the applicants that are connected to it, once a second, however many packets they send. Without applicants it does not query
+/// the database.</summary>
 internal sealed class EnrolLoggers(IServiceScopeFactory scopes, MainDatabase database, LinkBoard links, Node node, ILogger<EnrolLoggers> log)
     : ClusterLoop(node.Plays(NodeRoles.Gateway), TimeSpan.FromSeconds(1), log)
 {

@@ -20,7 +20,7 @@ internal sealed class LoggerEnrolment : IStateful<LoggerEnrolmentState>, IInstal
 {
     public required string Id { get; init; }
 
-    /// <summary>Made of its hardware numbers; a device is known by it when it asks again.</summary>
+    /// <summary>Derived from the hardware numbers, so that a device is recognised when it applies again.</summary>
     public required string ProposedMn { get; init; }
     public required string LoggerNo { get; init; }
     public required string CpuNo { get; init; }
@@ -31,7 +31,7 @@ internal sealed class LoggerEnrolment : IStateful<LoggerEnrolmentState>, IInstal
     public required string Peer { get; set; }
     public DateTimeOffset AskedAt { get; set; }
 
-    /// <summary>The registered logger that an engineer has found it to be.</summary>
+    /// <summary>The MN of the registered logger that an engineer has identified the applicant as.</summary>
     public string? Mn { get; set; }
     public DateTimeOffset? SentAt { get; set; }
     public string? ConversationId { get; set; }

@@ -2,7 +2,7 @@ using Qingjian.Monitoring.Ingestion.Gateway;
 
 namespace Qingjian.Monitoring.Ingestion.Enrolling;
 
-/// <summary>Stores the request of each new applicant and has it answered. Beyond the bounds it goes to the quarantine unanswered.</summary>
+/// <summary>Stores the request of each new applicant and has it answered. A request beyond the configured limits goes to the quarantine unanswered.</summary>
 internal sealed class RecordApplicants(MonitoringDb db, Workflow<LoggerEnrolment> workflow, LinkBoard links, IOptions<GatewayOptions> options)
 {
     public async Task Run(IReadOnlyList<Applicant> applicants, CancellationToken ct)

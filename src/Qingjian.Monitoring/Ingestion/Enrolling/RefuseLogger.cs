@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Enrolling;
 
-/// <summary>The device gets no MN, and troubles nobody when it asks again.</summary>
+/// <summary>The device gets no MN, and nobody is notified when it applies again.</summary>
 internal sealed class RefuseLogger(IStations stations, VisibleStations visible) : EntityAction<LoggerEnrolment, ReasonRequest>
 {
     public override Task<Refusal?> Guard(LoggerEnrolment entity, UnitOfWork work) => Task.FromResult(AssignMn.OfOtherArea(entity, stations, visible));

@@ -1,9 +1,9 @@
 namespace Qingjian.Monitoring.Ingestion.Forwarding;
 
-/// <summary>Raw packets that a platform is still to get outlive their time.</summary>
+/// <summary>Raw packets that have yet to be forwarded to a platform are retained beyond their retention period.</summary>
 internal sealed class AwaitedPackets(IServiceScopeFactory scopes, PacketScan scan)
 {
-    /// <summary>The instant before which packets may be dropped: the one that is wished, or an earlier one.</summary>
+    /// <summary>The instant before which packets may be dropped: the requested one, or an earlier one.</summary>
     public async Task<DateTimeOffset> Spare(DateTimeOffset wished, CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();

@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Ingestion.Forwarding;
 
-/// <summary>The new terms hold for what still waits, too.</summary>
+/// <summary>Changes the terms of a relay. The new terms also apply to the packets that are still waiting.</summary>
 internal sealed class ChangeRelay(CheckTerms check) : EntityAction<Relay, RelayTerms>
 {
     public override Task<Refusal?> Execute(Relay entity, RelayTerms request, UnitOfWork work)

@@ -4,7 +4,8 @@ using Qingjian.Monitoring.Ingestion.Gateway;
 
 namespace Qingjian.Monitoring.Ingestion.Forwarding;
 
-/// <summary>Where packets may go. Asked when a platform is saved, and again by whoever connects: the setting may have changed since.</summary>
+/// <summary>Checks whether packets may go to an address. It is called when a platform is saved and again on connecting, because the setting may have changed
+/// since.</summary>
 internal sealed class Destinations(IOptions<ForwardingOptions> options, IOptions<GatewayOptions> own, GatewayService gateway)
 {
     public Outcome<IPEndPoint> Find(string typed, int port)

@@ -1,17 +1,17 @@
 namespace Qingjian.Monitoring.Ingestion.Forwarding;
 
-/// <summary>How a stretch of one monitor's packets went.</summary>
-/// <param name="End">Of the last try; <see cref="Delivery.Done"/> also where its time was over.</param>
+/// <summary>The result of sending a run of one monitor's packets.</summary>
+/// <param name="End">The result of the last attempt; also <see cref="Delivery.Done"/> when the time ran out.</param>
 internal sealed record Stretch(List<Outbound> Sent, List<Outbound> GivenUp, Delivery End);
 
-/// <summary>The packets of one monitor that were set aside. They go out in their order, and its new ones queue behind them.</summary>
+/// <summary>The packets of one monitor that were set aside. They are sent in order, and the monitor's new packets queue behind them.</summary>
 internal sealed class Lane
 {
     private static readonly TimeSpan LongestRest = TimeSpan.FromMinutes(5);
 
     private readonly HashSet<long> probed = [];
 
-    /// <summary>Ticks from which it is tried again.</summary>
+    /// <summary>The tick count from which the lane is tried again.</summary>
     public long DueAt { get; private set; }
 
     /// <summary>Stretches in a row of which nothing was answered.</summary>
@@ -20,7 +20,7 @@ internal sealed class Lane
     /// <summary>The stretch that is on its way.</summary>
     public Task<Stretch>? Going { get; set; }
 
-    /// <summary>One after the other, each after the answer to the one before, until one fails or time is over.</summary>
+    /// <summary>Sends packets one by one, each after the answer to the previous one, until one fails or the time runs out.</summary>
     public static async Task<Stretch> InOrder(IEnumerable<Outbound> packets, Uplinks uplinks, int tries, Func<bool> over)
     {
         var sent = new List<Outbound>();
@@ -49,13 +49,13 @@ internal sealed class Lane
         return stretch;
     }
 
-    // Does the platform not hear this monitor, or only this packet? A later packet tells. Only once that is answered may an earlier one be given up, so a
-    // silent platform loses nothing.
+    // Sends a later packet to find out whether the platform ignores this monitor or only this packet. An earlier packet may be given up only after the later
+    // one is answered, so nothing is lost to a silent platform.
     private async Task<Stretch> Overtake(List<Outbound> packets, Uplinks uplinks)
     {
         var first = probed.Count == 0;
         var later = packets.Skip(1).Where(packet => packet.Head.AnswerWanted && !probed.Contains(packet.Id));
-        // Some platforms answer no packet of one command.
+        // Some platforms never answer packets of a certain command, so later probes prefer another command.
         if (later.OrderBy(packet => !first && packet.Head.Command == packets[0].Head.Command).FirstOrDefault() is not { } probe)
         {
             probed.Clear();

@@ -1,9 +1,9 @@
 namespace Qingjian.Monitoring.Ingestion.Forwarding;
 
-/// <summary>What ties an answer to its packet. Read without the strict reader: a head is plain also where the key of a packet is gone, and a platform of
-/// 2005 answers without MN and with the QN among the data.</summary>
+/// <summary>The fields that match an answer to its packet. They are read without the strict reader, because a head is unencrypted even when the packet's key is
+/// gone, and a 2005 platform answers without MN and with the QN among the data.</summary>
 /// <param name="Qn">Empty where it has none.</param>
-/// <param name="Mn">The same.</param>
+/// <param name="Mn">Empty where it has none.</param>
 internal readonly partial record struct PacketHead(int Command, string Qn, string Mn, bool AnswerWanted)
 {
     private const int Longest = 256;
@@ -30,7 +30,7 @@ internal readonly partial record struct PacketHead(int Command, string Qn, strin
         return new(Number(cn), qn ?? "", mn ?? "", Number(flag) % 2 == 1);
     }
 
-    /// <summary>Whether this is the answer to a packet, as far as both say.</summary>
+    /// <summary>Whether this is the answer to a packet, judging by the fields that both contain.</summary>
     public bool Answers(PacketHead packet) =>
         (Mn.Length == 0 || Mn.Equals(packet.Mn, StringComparison.OrdinalIgnoreCase)) && (Qn.Length == 0 || packet.Qn.Length == 0 || Qn == packet.Qn);
 

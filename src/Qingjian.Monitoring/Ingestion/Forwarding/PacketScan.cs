@@ -3,21 +3,21 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Forwarding;
 
-/// <summary>A stored packet on its way up.</summary>
+/// <summary>A stored packet that is to be forwarded.</summary>
 internal sealed record Outbound(RawPacket Raw, PacketHead Head)
 {
     public long Id => Raw.Id.Value;
 }
 
 /// <param name="Position">How far the store was read.</param>
-/// <param name="More">It holds more.</param>
+/// <param name="More">True when the store has more packets.</param>
 /// <param name="Damaged">Chunks that were passed over.</param>
 internal sealed record Scanned(List<Outbound> Packets, long Position, bool More, List<RawChunk> Damaged);
 
 /// <summary>Reads the raw store as a queue. A position is the id of the last packet that was looked at.</summary>
 internal sealed class PacketScan(IRawStore raw, IStations stations)
 {
-    // A platform that wants few among many still gets its turn to note how far it is.
+    // Limits one scan, so that a platform that selects few packets among many still gets to record its progress.
     private const int MaxLookedAt = 100_000;
 
     public long End => EndOf(raw.LastChunk);
@@ -45,7 +45,7 @@ internal sealed class PacketScan(IRawStore raw, IStations stations)
         return new(found, position, false, damaged);
     }
 
-    /// <summary>Those of some packets that are still meant, and how many of them the store has no more.</summary>
+    /// <summary>The given packets that are still selected for the platform, and the number that are no longer in the store.</summary>
     public (List<Outbound> Packets, int Gone) Find(IReadOnlyList<long> ids, PacketChoice choice, Func<Station?, bool> meant)
     {
         var found = raw.Find([.. ids.Select(id => new RawId(id))]);
@@ -71,7 +71,7 @@ internal sealed class PacketScan(IRawStore raw, IStations stations)
         return (next, [.. keys.Where(key => choice.Commands.Contains(key.Cn)).Select(key => key.Id.Value)]);
     }
 
-    /// <summary>When the first packet behind a position arrived; null when there is none.</summary>
+    /// <summary>When the first packet after a position arrived; null when there is none.</summary>
     public DateTimeOffset? ArrivalAfter(long position)
     {
         for (; Next(position) is { } chunk; position = EndOf(chunk.Last))

@@ -4,15 +4,13 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Forwarding;
 
-/// <summary>
-/// Works the queue of one platform in rounds. A round sends the packets behind the cursor, monitors side by side, and moves the cursor. What has not gone
-/// through within the platform's time for an answer is set aside in the <see cref="Lane"/> of its monitor, which goes on beside the rounds. While the
-/// platform cannot be reached the cursor stands.
-/// </summary>
+/// <summary>Processes the queue of one platform in rounds. A round sends the packets after the cursor, monitors in parallel, and moves the cursor. Packets that
+/// do not get through within the platform's answer time are set aside in the <see cref="Lane"/> of their monitor, which runs alongside the rounds. While the
+/// platform is unreachable the cursor does not move.</summary>
 /// <param name="uplinks">Null while nothing may be sent: then it only counts what waits.</param>
 internal sealed class Pump(Relay relay, RelayBook book, PacketScan scan, Uplinks? uplinks)
 {
-    /// <summary>Monitors with a packet on its way, in a round and again in lanes.</summary>
+    /// <summary>The most monitors with a packet in flight; the limit applies separately to a round and to the lanes.</summary>
     public const int AtOnce = 256;
 
     private const int Window = 2000,
@@ -52,12 +50,12 @@ internal sealed class Pump(Relay relay, RelayBook book, PacketScan scan, Uplinks
         await book.Write();
     }
 
-    /// <summary>When nothing is on its way any more.</summary>
+    /// <summary>Completes when no packet is in flight any more.</summary>
     public Task Ended() => Task.WhenAll(Going());
 
     private IEnumerable<Task> Going() => lanes.Values.Select(lane => lane.Going).OfType<Task>();
 
-    /// <returns>Whether packets are left behind the cursor, and whether the next round should follow at once.</returns>
+    /// <returns>Whether packets remain after the cursor, and whether the next round should follow at once.</returns>
     private async Task<(bool Behind, bool Busy)> Round(Uplinks links)
     {
         var window = scan.After(progress.Position, relay.Choice, Window);
@@ -81,7 +79,7 @@ internal sealed class Pump(Relay relay, RelayBook book, PacketScan scan, Uplinks
             book.Note($"{chunk.Name}（收至{Beijing.FromInstant(chunk.ReceivedUntil):M月d日HH:mm}）已损坏，其中待发的报文无法转发，已跳过");
         (progress.Position, progress.Ahead) = (window.Position, Math.Max(0, progress.Ahead - window.Packets.Count));
         var busy = RunErrand() || window.More;
-        // Else the whole backlog of a silent platform would be set aside as fast as it can be read.
+        // Slow down; otherwise the whole backlog of a silent platform would be set aside as fast as it can be read.
         if (busy && progress.Line == RelayLine.Silent)
             slowUntil = Lane.After(relay.Patience());
         return (window.More, busy);
@@ -130,7 +128,7 @@ internal sealed class Pump(Relay relay, RelayBook book, PacketScan scan, Uplinks
         return next is not null;
     }
 
-    /// <summary>Counts on behind the cursor; true while there is more to count.</summary>
+    /// <summary>Continues counting the packets after the cursor; true while there are more to count.</summary>
     private bool Count(bool behind)
     {
         if (!behind || counted <= progress.Position)

@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Forwarding;
 
-/// <summary>The platforms, and how their queues stand.</summary>
+/// <summary>Reads the upper platforms and the state of their queues.</summary>
 internal static class ReadRelays
 {
     private const int MaxShown = 100;
@@ -20,7 +20,7 @@ internal static class ReadRelays
         RelayState State
     );
 
-    /// <param name="Waiting">Packets behind the cursor and set aside.</param>
+    /// <param name="Waiting">The packets after the cursor plus those set aside.</param>
     /// <param name="OldestAt">When the first of them arrived.</param>
     /// <param name="Attended">A worker has looked after it in the last minutes.</param>
     internal sealed record Figures(

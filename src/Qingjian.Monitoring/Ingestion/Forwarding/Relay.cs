@@ -59,10 +59,10 @@ internal sealed class Relay : IStateful<RelayState>
 /// <param name="Commands">Their CN.</param>
 internal sealed record PacketChoice(string Area, IReadOnlyList<string> Only, IReadOnlyList<string> Except, IReadOnlyList<int> Commands)
 {
-    /// <summary>What loggers report. Their answers to our commands are nobody else's business.</summary>
+    /// <summary>The commands with which loggers report data. Their answers to our own commands are not forwarded.</summary>
     public static readonly IReadOnlyList<int> Uploads = [2011, 2051, 2061, 2031, 2021, 2041, 2013, 2052, 2062, 2081, 2111, 3020];
 
-    /// <summary>Whether the packets of a logger are meant; made once, since it is asked for each.</summary>
+    /// <summary>Builds a predicate for whether a logger's packets are selected. It is built once, because it is called for every packet.</summary>
     public Func<Station?, bool> Monitors()
     {
         var (area, only, except) = (DivisionScope.Prefix(Area), Only.ToHashSet(), Except.ToHashSet());

@@ -46,12 +46,12 @@ internal sealed class RelayBook(MonitoringDb db, LiveSignals live, RelayProgress
 
     private IQueryable<RelayPacket> Aside => db.Set<RelayPacket>().Where(row => row.RelayId == id);
 
-    /// <summary>Never cancelled: what was sent is to be known at a stop, too.</summary>
+    /// <summary>Never cancelled, because what was sent must be recorded even at shutdown.</summary>
     /// <exception cref="DbUpdateConcurrencyException">Another program has moved the queue meanwhile; nothing is written.</exception>
     public async Task Write()
     {
         var (now, quiet) = (Environment.TickCount64, Environment.TickCount64 < quietUntil);
-        // To pass packets that are not meant is worth no write of its own.
+        // Skipping packets that are not selected does not justify a write of its own.
         var changed = setAside.Count + settled.Count > 0 || !faults.IsEmpty || progress with { Position = stored.Position, Ahead = stored.Ahead } != stored;
         if (changed || now >= pulseAt || (!quiet && progress.Ahead != stored.Ahead))
         {
@@ -120,7 +120,7 @@ internal sealed class RelayBook(MonitoringDb db, LiveSignals live, RelayProgress
         );
     }
 
-    // The star of a statement stands for its items, that of an item for the id of a packet.
+    // In the statement, the asterisk is replaced by the list of items; in an item, by the id of a packet.
     private async Task Each(List<(string Mn, long Packet)> packets, string statement, string item)
     {
         foreach (var monitor in packets.GroupBy(each => each.Mn, each => each.Packet.ToString(CultureInfo.InvariantCulture)))

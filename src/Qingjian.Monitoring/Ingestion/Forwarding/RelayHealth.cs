@@ -4,7 +4,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Forwarding;
 
-/// <summary>Tells the administrator when an upper platform gets nothing. A house that forwards to none has no such part.</summary>
+/// <summary>Tells the administrator when an upper platform gets nothing. An installation that forwards to no platform has no such health check.</summary>
 internal sealed class RelayHealth(MonitoringDb db, PacketScan scan, IStations stations, IOptions<GatewayOptions> gateway) : IHealthSource
 {
     private static readonly TimeSpan TooLong = TimeSpan.FromMinutes(30);

@@ -19,15 +19,16 @@ internal enum RelayLine
     Barred,
 }
 
-/// <summary>How far the queue of a platform has come. Like the other rows here it is no act of anybody: <see cref="RelayBook"/> writes it.</summary>
+/// <summary>How far the queue of a platform has come. Like the other rows here this row is not written by anybody's action: <see cref="RelayBook"/> writes
+/// it.</summary>
 internal sealed record RelayProgress
 {
     public required string RelayId { get; init; }
 
-    /// <summary>The cursor into the raw store: every packet up to it is sent, set aside or not meant.</summary>
+    /// <summary>The cursor into the raw store: every packet up to it has been sent, set aside or not selected.</summary>
     public long Position { get; set; }
 
-    /// <summary>Packets behind the cursor that wait.</summary>
+    /// <summary>The number of waiting packets after the cursor.</summary>
     public long Ahead { get; set; }
     public long Sent { get; set; }
     public long GivenUp { get; set; }
@@ -40,13 +41,13 @@ internal sealed record RelayProgress
     /// <summary>The errand that was last taken up.</summary>
     public string ErrandId { get; set; } = "";
 
-    /// <summary>The last MN whose packets it has put into the queue; null once it is through.</summary>
+    /// <summary>The last MN whose packets the errand has put into the queue; null once the errand is finished.</summary>
     public string? ErrandMn { get; set; }
 
     public bool IsOn(RelayErrand? errand) => errand is not null && (errand.Id != ErrandId || ErrandMn is not null);
 }
 
-/// <summary>A packet that the cursor has passed and that waits with its monitor's, so that the other monitors go on.</summary>
+/// <summary>A packet that the cursor has passed and that waits with the other packets of its monitor, so that other monitors can continue.</summary>
 internal sealed class RelayPacket
 {
     public required string RelayId { get; init; }

@@ -11,8 +11,8 @@ namespace Qingjian.Monitoring.Ingestion.Forwarding;
 /// <param name="Except">MNs that it does not get.</param>
 /// <param name="PerMonitor">A connection for each MN instead of one for all.</param>
 /// <param name="AnswerSeconds">How long an answer is waited for.</param>
-/// <param name="Resends">How often a packet is sent again without one.</param>
-/// <param name="Version">Of a platform that is changed.</param>
+/// <param name="Resends">How often an unanswered packet is sent again.</param>
+/// <param name="Version">The version of the platform, when it is being changed.</param>
 internal sealed record RelayTerms(
     string Name,
     string Address,

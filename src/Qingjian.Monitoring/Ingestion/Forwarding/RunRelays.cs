@@ -3,7 +3,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Monitoring.Ingestion.Forwarding;
 
-/// <summary>Keeps a <see cref="Pump"/> running for each platform, on one worker of the house, and begins it anew when the platform is changed.</summary>
+/// <summary>Keeps a <see cref="Pump"/> running for each platform, on one worker of the installation, and restarts the pump when the platform is
+/// changed.</summary>
 internal sealed class RunRelays(
     IServiceScopeFactory scopes,
     Node node,
@@ -81,7 +82,7 @@ internal sealed class RunRelays(
         }
     }
 
-    // The database may be gone for a while. What was written stands, and the rest is sent again.
+    // Survives faults such as a temporary loss of the database. Stored progress remains, and the rest is sent again.
     private async Task Bear(Func<Task> work, CancellationToken ct)
     {
         try

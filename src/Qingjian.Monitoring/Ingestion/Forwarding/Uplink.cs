@@ -11,7 +11,7 @@ internal sealed class Uplink : IDisposable
 {
     private const int MaxUnasked = 64 * 1024;
 
-    // A proxy before a dead platform takes the call and hangs up. Packets that want no answer would be lost in that moment.
+    // A proxy in front of a dead platform accepts the connection and then closes it. Packets that need no answer would be lost in that moment.
     private static readonly TimeSpan Settle = TimeSpan.FromMilliseconds(100);
 
     private readonly Socket socket;
@@ -34,7 +34,7 @@ internal sealed class Uplink : IDisposable
     /// <summary>Ticks of its last packet.</summary>
     public long UsedAt => Interlocked.Read(ref usedAt);
 
-    /// <summary>How long it has owed an answer without giving any.</summary>
+    /// <summary>How long an answer has been outstanding without any answer arriving.</summary>
     public TimeSpan Silence => Interlocked.Read(ref silentSince) is > 0 and var since ? TimeSpan.FromMilliseconds(Environment.TickCount64 - since) : default;
 
     /// <summary>Null, with a note, when the platform cannot be reached.</summary>
@@ -76,7 +76,7 @@ internal sealed class Uplink : IDisposable
     {
         var awaited = (packet.Head, Answered: new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously));
         Interlocked.Exchange(ref usedAt, Environment.TickCount64);
-        // Also of a packet that asks for no answer: some platforms answer all.
+        // The monitor is recorded even for a packet that asks for no answer, because some platforms answer every packet.
         lock (waiting)
             monitors.Add(packet.Raw.Mn);
         if (!packet.Head.AnswerWanted)
@@ -102,7 +102,7 @@ internal sealed class Uplink : IDisposable
     // A packet is stored as soon as its CRC has come, also without its CR LF. A platform that reads by lines would join it to the next.
     private static byte[] Ended(byte[] frame) => frame.AsSpan().EndsWith("\r\n"u8) ? frame : [.. frame.AsSpan().TrimEnd("\r\n"u8), .. "\r\n"u8];
 
-    // Half a frame spoils all that follows, so a write that does not end ends the connection, and with it the waiting of the others.
+    // Half a frame corrupts everything after it, so an unfinished write closes the connection, which also ends the waits of the other senders.
     private async Task<bool> Write(byte[] frame, TimeSpan patience, CancellationToken ct)
     {
         await writing.WaitAsync(CancellationToken.None);
@@ -147,7 +147,7 @@ internal sealed class Uplink : IDisposable
         }
         catch (Exception fault) when (fault is IOException or SocketException or ObjectDisposedException)
         {
-            // Whoever waits learns it below.
+            // Waiting senders are notified by Dispose below.
         }
         finally
         {

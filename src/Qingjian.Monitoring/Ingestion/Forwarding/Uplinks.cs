@@ -30,12 +30,12 @@ internal sealed class Uplinks(Relay relay, IPEndPoint place, int max, Action<str
                 return Delivery.Unreachable;
             if (link.IsAmbiguous)
             {
-                // Only a connection of its own tells whose packet such a platform answers. This try says nothing, and does not count.
+                // With such a platform, only a connection per monitor shows whose packet is answered. This attempt proves nothing and is not counted.
                 perMonitor = true;
                 return await Send(packet, tries);
             }
             note($"{packet.Raw.Mn} 的报文（CN={packet.Head.Command}）{(link.IsOpen ? "没有应答" : "还没有应答，连接就断了")}");
-            // A line that died without a word looks just so.
+            // A connection that has died silently looks exactly like this, so it is closed.
             if (link.Silence > relay.Patience() * (relay.Resends + 3))
                 link.Dispose();
         }

@@ -5,8 +5,8 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
 /// <summary>Whether a sound packet may be stored and answered.</summary>
-/// <param name="Reason">Why not; null when it may.</param>
-/// <param name="Marks">What was let pass.</param>
+/// <param name="Reason">Why the packet is refused; null when it is admitted.</param>
+/// <param name="Marks">The deviations that were tolerated.</param>
 internal readonly record struct Admission(string? Reason, string Detail, RawMarks Marks)
 {
     public bool IsAdmitted => Reason is null;
@@ -64,7 +64,7 @@ internal static class AdmitPacket
         }
         if (station.State != MonitorState.Active)
             marks |= RawMarks.Inactive;
-        // It comes last and keeps the marks, because a person may let the time stand.
+        // The time is checked last and the marks are kept, because a person may later accept the time.
         if (DataTimes.Window(packet, now, rulings) != Finding.None)
             return Admission.Refuse(
                 RefusalReasons.OutsideTimeWindow,
@@ -79,7 +79,7 @@ internal static class AdmitPacket
     private static bool CameBeforeFirstKey(Station station, DateTimeOffset arrival) =>
         arrival < station.KeySince && station.KeyBefore.IsEmpty && station.FormerKeys.Count == 0;
 
-    // Whatever edition the packet claims, or a forger would claim 2017. Less than one block stays plain under any key.
+    // Applies whatever edition the packet claims; otherwise a forger would claim 2017. Data shorter than one cipher block stay unencrypted under any key.
     private static bool IsToBeEncrypted(in Packet packet) => packet.Command is >= 2000 and <= 2999 or 1014 or 3020 && packet.Area.Length >= Sm4Key.Size;
 
     private static string UnknownText(in Frame frame) =>

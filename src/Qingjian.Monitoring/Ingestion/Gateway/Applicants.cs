@@ -9,7 +9,7 @@ internal sealed record Hardware(string LoggerNo, string CpuNo, string Mac1, stri
 {
     private const int Longest = 64;
 
-    /// <summary>24 hexadecimal digits, the same whenever this device asks, and so fit to be its MN.</summary>
+    /// <summary>24 hexadecimal digits that are the same whenever this device applies, and so suitable as its MN.</summary>
     public string Fingerprint { get; } = Convert.ToHexString(SHA256.HashData(Encoding.ASCII.GetBytes($"{LoggerNo};{CpuNo};{Mac1};{Mac2}")), 0, 12);
 
     /// <summary>Null without a logger number, or with a number that could not be shown and sent back.</summary>
@@ -54,7 +54,7 @@ internal sealed class Applicant(StationSession session, Hardware hardware, strin
         }
     }
 
-    /// <summary>The request is durable, so it is answered.</summary>
+    /// <summary>Called once the request is durably stored, so that it can be answered.</summary>
     public void Stored()
     {
         lock (guard)

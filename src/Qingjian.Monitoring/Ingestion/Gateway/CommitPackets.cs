@@ -4,12 +4,12 @@ using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
-/// <summary>The one writer of raw packets. While a batch is being synced the next one fills, so thousands of packets share a sync and a
-/// single one does not wait. Answers are handed out only after the commit has returned, so no answered packet is ever lost. Packets that a
-/// logger kept while its line was cut wait in a queue of their own, and only some of them join each commit of live ones.</summary>
+/// <summary>The only writer of raw packets. While a batch is being synced the next one fills, so thousands of packets share a sync and a single one does not
+/// wait. Answers are sent only after the commit has returned, so no answered packet is ever lost. Packets that a logger buffered while its line was cut wait in
+/// a separate queue, and only some of them join each commit of live packets.</summary>
 internal sealed class CommitPackets : IDisposable
 {
-    // Without a live packet for so long, a commit takes all kept ones at once.
+    // After this long without a live packet, a commit takes all buffered packets at once.
     private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(1);
 
     private readonly IRawStore store;
@@ -30,7 +30,7 @@ internal sealed class CommitPackets : IDisposable
     private volatile bool stopping;
     private int delivering;
 
-    /// <param name="committed">Told each durable batch, on a pool thread; the batch is reused when it returns.</param>
+    /// <param name="committed">Called with each durable batch, on a pool thread; the batch is reused when it returns.</param>
     public CommitPackets(IRawStore store, GatewayOptions options, GatewayHealth health, TimeProvider clock, ILogger log, Action<RawBatch> committed)
     {
         (this.store, this.options, this.health, this.clock, this.log, this.committed) = (store, options, health, clock, log, committed);
@@ -39,7 +39,7 @@ internal sealed class CommitPackets : IDisposable
     }
 
     /// <summary>False when the queue is full: wait for <see cref="Room"/> before the next packet is read.</summary>
-    /// <param name="forKept">The sender sends kept packets, which leave half of the room to live ones.</param>
+    /// <param name="forKept">The sender sends packets that were stored earlier, which leave half of the queue's capacity to live ones.</param>
     public bool HasRoom(bool forKept)
     {
         lock (filling)

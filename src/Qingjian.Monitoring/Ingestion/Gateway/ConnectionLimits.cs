@@ -3,7 +3,7 @@ using System.Net;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
-/// <summary>Who may connect: so many in all and from one address, slowly after bad frames.</summary>
+/// <summary>Limits connections: in total, per address, and by rate after bad frames.</summary>
 internal sealed class ConnectionLimits
 {
     private readonly GatewayOptions options;
@@ -33,7 +33,7 @@ internal sealed class ConnectionLimits
     {
         if (slow.TryGetValue(peer, out var penalty))
         {
-            // A clock that was set back would shut the address out until it is where it stood.
+            // The penalty is also dropped if the clock was set back, which would otherwise block the address until the clock caught up.
             if (now >= penalty.Until || now < penalty.Until - options.SlowAcceptFor * 2)
                 slow.TryRemove(peer, out _);
             else if (now < penalty.NextAt)
@@ -43,7 +43,7 @@ internal sealed class ConnectionLimits
         }
         var all = Interlocked.Increment(ref total);
         var here = open.AddOrUpdate(peer, 1, static (_, n) => n + 1);
-        // A tenth of the places is kept for addresses from which a registered monitor has spoken.
+        // A tenth of the connections is reserved for addresses from which a registered monitor has sent packets.
         var max = registered.ContainsKey(peer) ? options.MostConnections : options.MostConnections - options.MostConnections / 10;
         var refusal =
             all > max ? "connections-all"

@@ -4,7 +4,7 @@ using System.Diagnostics.Metrics;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
-/// <summary>Whether the gateway can keep its promise, and its counts since the start.</summary>
+/// <summary>Whether the gateway can store and answer packets, and its counts since the start.</summary>
 internal sealed class GatewayHealth : IDisposable
 {
     private readonly Meter meter = new("Qingjian.Gateway");

@@ -5,7 +5,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
-/// <summary>The metrics of the gateway. They are read from counts that it keeps anyway, when somebody asks: a packet pays nothing for them.</summary>
+/// <summary>The metrics of the gateway. They are read on demand from counts that it keeps anyway, so they add no cost per packet.</summary>
 internal sealed class GatewayMeters(
     IMeterFactory meters,
     GatewayService gateway,

@@ -83,7 +83,7 @@ public sealed class GatewayOptions
     [Range(1 << 20, 1 << 30)]
     public int QueuedBytes { get; set; } = 32 * 1024 * 1024;
 
-    /// <summary>Longest wait for company before a commit.</summary>
+    /// <summary>The longest wait for further packets before a commit.</summary>
     public TimeSpan CommitWithin { get; set; } = TimeSpan.FromMilliseconds(3);
 
     /// <summary>Packets that are committed without further waiting.</summary>
@@ -94,7 +94,7 @@ public sealed class GatewayOptions
     [Range(1, 100_000)]
     public int KeptPerCommit { get; set; } = 200;
 
-    /// <summary>How long a command waits for the logger's next word (HJ 212-2017 table 1).</summary>
+    /// <summary>How long a command waits for the logger's next reply (HJ 212-2017 table 1).</summary>
     public TimeSpan CommandWithin { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>How often a command without any answer is sent again.</summary>
@@ -112,7 +112,7 @@ public sealed class GatewayOptions
     [Range(0, 1000)]
     public int MostEnrolments { get; set; } = 500;
 
-    /// <summary>The same from one address.</summary>
+    /// <summary>The most waiting requests for an MN from one address.</summary>
     [Range(1, 1000)]
     public int EnrolmentsPerAddress { get; set; } = 50;
 
@@ -122,11 +122,12 @@ public sealed class GatewayOptions
     /// <summary>How far a device time may lie ahead.</summary>
     public TimeSpan NewestData { get; set; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>Held packets of an MN that is not registered, an hour. The first of a new MN is always held, so that it shows.</summary>
+    /// <summary>The most packets per hour quarantined for one unregistered MN. The first packet of a new MN is always quarantined, so that the MN becomes
+    /// visible.</summary>
     [Range(0, 100_000)]
     public int StrangerPacketsPerHour { get; set; } = 100;
 
-    /// <summary>Held packets of all unregistered MNs together, an hour.</summary>
+    /// <summary>The most packets per hour quarantined for all unregistered MNs together.</summary>
     [Range(0, 10_000_000)]
     public int StrangerPacketsInAll { get; set; } = 20_000;
 
@@ -134,10 +135,10 @@ public sealed class GatewayOptions
     [Range(1, 100_000)]
     public int StrangersPerDay { get; set; } = 1000;
 
-    /// <summary>Raw packets received longer ago go; whole months.</summary>
+    /// <summary>Raw packets older than this are deleted, in whole months.</summary>
     public TimeSpan KeepRaw { get; set; } = TimeSpan.FromDays(5 * 366);
 
-    /// <summary>Quarantined bytes held longer go.</summary>
+    /// <summary>Quarantined bytes older than this are deleted.</summary>
     public TimeSpan KeepQuarantine { get; set; } = TimeSpan.FromDays(180);
 
     /// <summary>Raw packets older than this are packed into compressed blocks.</summary>

@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
-/// <summary>How one gateway is, and its counts since its start.</summary>
+/// <summary>The state of one gateway, and its counts since its start.</summary>
 /// <param name="Fault">Why it cannot store; null while it can.</param>
 internal sealed record GatewayReport(
     int Port,

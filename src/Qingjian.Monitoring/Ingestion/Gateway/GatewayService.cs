@@ -59,7 +59,8 @@ internal sealed class GatewayService(
     /// <summary>Takes bytes as if they had come over the line; used when quarantined packets are released.</summary>
     public CommitPackets Commits => commits ?? throw new InvalidOperationException("The gateway has not been started.");
 
-    /// <summary>A program that serves alone answers its loggers before anything else starts. One of a cluster first takes its name and its place.</summary>
+    /// <summary>A standalone program starts answering its loggers before anything else starts. A program in a cluster first claims its name and its
+    /// place.</summary>
     public Task StartingAsync(CancellationToken ct) => node.Clustered ? Task.CompletedTask : StartAsync(ct);
 
     public Task StartAsync(CancellationToken ct)
@@ -90,7 +91,7 @@ internal sealed class GatewayService(
         log.LogInformation("HJ 212 gateway listens on {Address}:{Port}.", options.Value.Address, listener.Port);
     }
 
-    // A packet that a restored copy answered would never reach the real system.
+    // A restored copy listens only after confirmation, because a packet that it answered would never reach the real system.
     private async Task ListenAfter(Task confirmed, SessionServices sessions)
     {
         await confirmed;
@@ -117,7 +118,7 @@ internal sealed class GatewayService(
         Interlocked.Exchange(ref packetsSeen, 1);
     }
 
-    // Only now: the standard wants 9013 first, and the time or the key after it.
+    // Runs only after the answers are sent, because the standard requires 9013 first, and the time or the key after it.
     private static void HearRequests(RawBatch batch)
     {
         foreach (ref readonly var entry in batch.Entries)
@@ -134,7 +135,7 @@ internal sealed class GatewayService(
         }
     }
 
-    // Open pages look again at most once a second.
+    // Signals open pages to refresh, at most once a second.
     private void Pulse()
     {
         if (Interlocked.Exchange(ref packetsSeen, 0) == 1)

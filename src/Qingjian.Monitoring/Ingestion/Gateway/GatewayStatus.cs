@@ -5,7 +5,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
-/// <summary>How the gateway itself is: whether it can store, what it did, what it did not answer and why. Of a cluster, all its gateways together.</summary>
+/// <summary>The state of the gateway itself: whether it can store, what it did, what it did not answer and why. In a cluster, of all gateways
+/// together.</summary>
 internal static class GatewayStatus
 {
     /// <param name="Fault">Why nothing is answered at present; null when all is well.</param>

@@ -16,7 +16,7 @@ internal sealed class GatewayTraffic(GatewayService gateway, GatewayHealth healt
         var (now, listens) = ((At: Stopwatch.GetTimestamp(), health.Packets), node.Plays(NodeRoles.Gateway));
         var perMinute = before is { } then ? (long?)Math.Round((now.Packets - then.Packets) / Stopwatch.GetElapsedTime(then.At, now.At).TotalMinutes) : null;
         before = now;
-        // A commit that hangs has no time yet, and is the slowest of all.
+        // A hanging commit has no recorded duration yet but is the slowest of all, so the age of the oldest waiting packet counts too.
         var slowest = Math.Max(health.TakeSlowest().TotalMilliseconds, gateway.Waiting.Oldest.TotalMilliseconds);
         return Last = new(
             listens ? perMinute : null,

@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
-/// <summary>The count of strangers' packets that were not kept, summed over all programs of the house and over restarts.</summary>
+/// <summary>The count of packets from unknown senders that were not stored, summed over all programs of the installation and over restarts.</summary>
 internal static class KeepDropped
 {
     // As long as the quarantine itself by default.
@@ -28,7 +28,7 @@ internal static class KeepDropped
         }
     }
 
-    /// <summary>All that was dropped, latest first; what this program has not written yet included.</summary>
+    /// <summary>All dropped packets, latest first, including those that this program has not written yet.</summary>
     public static async Task<IReadOnlyList<DroppedPackets>> Read(Strangers strangers, GatewayDb db, CancellationToken ct)
     {
         var rows = await db.Database.SqlQuery<Row>($"SELECT mn, peer, packets, last_at AS \"LastAt\" FROM monitoring_dropped").ToListAsync(ct);

@@ -28,9 +28,10 @@ internal sealed record LinkMemory(
     internal sealed record Seen(DateTimeOffset Last, long Times);
 }
 
-/// <summary>Keeps the lines' counts and findings, and how much of strangers was dropped: read before the port opens, written once a minute as far as they
-/// changed, and at the orderly end. After a crash the last minute's counts are missing, never a packet. In a cluster the lines are written by
-/// <see cref="Clustering.ShareLinks"/>; what was counted before the house became one, or ceased to be, stays a part of each.</summary>
+/// <summary>Stores the connections' counts and findings, and how much from unknown senders was dropped: read before the port opens, written once a minute as
+/// far as they changed, and at an orderly shutdown. After a crash the last minute's counts are missing, never a packet. In a cluster the connections are
+/// written by <see cref="Clustering.ShareLinks"/>; what was counted before the installation became a cluster, or ceased to be one, stays a part of each
+/// connection's counts.</summary>
 internal sealed class KeepLinks(IServiceScopeFactory scopes, MainDatabase database, LinkBoard links, Node node, TimeProvider clock, ILogger<KeepLinks> log)
     : BackgroundService,
         IStartsEarly
@@ -69,14 +70,14 @@ internal sealed class KeepLinks(IServiceScopeFactory scopes, MainDatabase databa
         catch (OperationCanceledException) { }
     }
 
-    // The gateway has ended before this: what it counted last is written too.
+    // The gateway has already stopped, so its last counts are written too.
     public override async Task StopAsync(CancellationToken ct)
     {
         await base.StopAsync(ct);
         await Keep(CancellationToken.None);
     }
 
-    /// <summary>Writes the lines that changed. Counting is no act of anybody: plain SQL, without a line in the trail.</summary>
+    /// <summary>Writes the connections that changed. Counting is nobody's action: plain SQL, without an entry in the audit log.</summary>
     public async Task Keep(CancellationToken ct)
     {
         var changed = (node.Clustered ? [] : links.All).Select(link => (link.Mn, Memory: link.TakeChanged())).Where(one => one.Memory is not null).ToList();

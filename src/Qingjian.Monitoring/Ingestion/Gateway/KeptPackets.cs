@@ -17,10 +17,11 @@ internal sealed class KeptPackets
 
     public int ByteCount => filling.ByteCount + (left < leaving.Count ? leaving.ByteCount - leaving.Entries[left].Offset : 0);
 
-    /// <summary>When the oldest came, at the earliest.</summary>
+    /// <summary>A lower bound for the arrival time of the oldest packet.</summary>
     public long BegunAt => left < leaving.Count ? leaving.BegunAt : filling.BegunAt;
 
-    /// <summary>Whether a packet is long overdue. So are all parts of a split one, or a part without a time would overtake the first.</summary>
+    /// <summary>Whether a packet is long overdue. All parts of a split packet count as overdue; otherwise a part without a time would overtake the
+    /// first.</summary>
     public static bool WasKept(in Packet packet, DateTimeOffset now) =>
         packet.PartCount > 0 || BeijingTime.ClockOf(now) - packet.DataTime > LongestPeriod(packet.Command) + Grace;
 

@@ -12,10 +12,10 @@ internal sealed class Link(string mn, LinkBoard board)
     private const int Remembered = 64,
         MaxTimeWanted = 16;
 
-    // A packet that waited in the logger shows a clock that is slow; the greatest difference of a while is the true one.
+    // A packet that waited in the logger makes its clock look slow, so the greatest difference within this window is taken as the true one.
     private static readonly TimeSpan ClockHolds = TimeSpan.FromMinutes(5);
 
-    // Two addresses within this time may be two loggers.
+    // Packets from two addresses within this time may come from two different loggers.
     private static readonly TimeSpan Together = TimeSpan.FromMinutes(10);
 
     private readonly Lock guard = new();
@@ -41,13 +41,13 @@ internal sealed class Link(string mn, LinkBoard board)
 
     public string Mn => mn;
 
-    /// <summary>At whichever gateway.</summary>
+    /// <summary>When the last packet arrived at any gateway.</summary>
     public DateTimeOffset? LastPacketAt => others.Aggregate(heardAt, static (last, part) => Later(last, part.Memory.LastPacketAt));
 
     /// <summary>When values that came late were last stored, by whichever worker.</summary>
     public DateTimeOffset? LateAt => others.Aggregate(lateAt, static (last, part) => Later(last, part.Memory.LateAt));
 
-    /// <summary>Those to this program.</summary>
+    /// <summary>The number of its connections to this program.</summary>
     public int Connections
     {
         get
@@ -63,7 +63,7 @@ internal sealed class Link(string mn, LinkBoard board)
             ? part.Node
             : null;
 
-    // A gateway that died could not say that its connections ended.
+    // Also checks that the gateway is running, because one that died could not report that its connections ended.
     private bool IsConnected(Part part) => part.Connections > 0 && board.Gateways.Contains(part.Node);
 
     private static DateTimeOffset? Later(DateTimeOffset? one, DateTimeOffset? other) => one is null || other > one ? other : one;
@@ -94,7 +94,7 @@ internal sealed class Link(string mn, LinkBoard board)
             unencryptedAt = at;
     }
 
-    /// <summary>The newest connection that will do; null when there is none.</summary>
+    /// <summary>The newest connection that matches; null when there is none.</summary>
     public StationSession? SessionThat(Predicate<StationSession> fits)
     {
         lock (guard)
@@ -168,7 +168,7 @@ internal sealed class Link(string mn, LinkBoard board)
         board.AskTime();
     }
 
-    /// <summary>For whom the station has asked the time and not got it.</summary>
+    /// <summary>The targets for which the station has requested the time and not yet received it.</summary>
     public IReadOnlyList<string> TimeWanted
     {
         get
@@ -184,7 +184,7 @@ internal sealed class Link(string mn, LinkBoard board)
             timeWanted.Remove(polId);
     }
 
-    /// <summary>Something was noticed that no single packet shows.</summary>
+    /// <summary>Records a finding that no single packet shows.</summary>
     public void Noticed(Finding finding, DateTimeOffset at)
     {
         lock (guard)
@@ -210,7 +210,7 @@ internal sealed class Link(string mn, LinkBoard board)
         }
     }
 
-    /// <summary>Remembers where the newest packets lie, whatever clock they claim.</summary>
+    /// <summary>Remembers the ids of the newest packets, whatever time they claim.</summary>
     public void Stored(long rawId)
     {
         lock (guard)
@@ -222,7 +222,7 @@ internal sealed class Link(string mn, LinkBoard board)
         }
     }
 
-    /// <summary>Takes one packet from the allowance; else how long to stop reading.</summary>
+    /// <summary>Takes one packet from the rate allowance. Returns how long to stop reading when the allowance is used up.</summary>
     public TimeSpan Throttle(int perSecond, int burst, long nowMilliseconds)
     {
         lock (guard)
@@ -260,7 +260,7 @@ internal sealed class Link(string mn, LinkBoard board)
     /// <summary>The newest connection, the one commands go to; null when the logger is not connected.</summary>
     public StationSession? Session => SessionFrom(static _ => true);
 
-    /// <summary>The newest connection from an address that will do; null when there is none.</summary>
+    /// <summary>The newest connection from a matching address; null when there is none.</summary>
     public StationSession? SessionFrom(Func<IPAddress, bool> address) => SessionThat(session => address(session.Peer));
 
     public LinkView Look(Station? station, DateTimeOffset now)
@@ -297,7 +297,7 @@ internal sealed class Link(string mn, LinkBoard board)
 
     public LinkState StateAt(Station? station, DateTimeOffset now) => board.StateOf(LastPacketAt, station, now);
 
-    /// <summary>Something changed since it was last kept.</summary>
+    /// <summary>Marks the line as changed since it was last stored.</summary>
     public void Change() => Volatile.Write(ref changed, true);
 
     /// <summary>What to keep over a restart; null when nothing changed since the last call.</summary>
@@ -391,7 +391,7 @@ internal sealed record LinkView(
     DateTimeOffset? UnencryptedAt
 )
 {
-    /// <summary>What people are told for a week after a plain packet from a logger that has a key.</summary>
+    /// <summary>The warning shown for a week after an unencrypted packet from a logger that has a key.</summary>
     public string? UnencryptedWarning(DateTimeOffset now) =>
         UnencryptedAt is { } at && now - at < TimeSpan.FromDays(7)
             ? $"已登记密钥，却收到未加密的报文（最近 {BeijingTime.ClockOf(at):M月d日HH:mm}），请核实是否他人冒发"

@@ -5,7 +5,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
 /// <summary>The lines to all monitors, by MN.</summary>
-/// <param name="ruleAt">The supervision rules in force at an instant: what silence is comes from the law folder alone.</param>
+/// <param name="ruleAt">The supervision rules in force at an instant; only the law folder defines what counts as silence.</param>
 /// <param name="grace">How long a packet may be overdue before its line is shown as late.</param>
 internal sealed class LinkBoard(Func<DateTimeOffset, SupervisionRule?> ruleAt, TimeSpan grace)
 {
@@ -19,10 +19,10 @@ internal sealed class LinkBoard(Func<DateTimeOffset, SupervisionRule?> ruleAt, T
 
     public IEnumerable<Link> All => links.Values;
 
-    /// <summary>Names of the gateways of the cluster that are there.</summary>
+    /// <summary>The names of the running gateways of the cluster.</summary>
     public IReadOnlySet<string> Gateways { get; set; } = new HashSet<string>();
 
-    /// <summary>A station has asked for the time; told after its 9013 has gone out.</summary>
+    /// <summary>Raised when a station has asked for the time, after its 9013 has been sent.</summary>
     public event Action? TimeAsked;
 
     public void AskTime() => TimeAsked?.Invoke();
@@ -30,10 +30,11 @@ internal sealed class LinkBoard(Func<DateTimeOffset, SupervisionRule?> ruleAt, T
     /// <summary>Connected loggers that ask for an MN.</summary>
     public Applicants Applicants { get; } = new();
 
-    /// <summary>Who speaks without being registered.</summary>
+    /// <summary>The senders that are not registered.</summary>
     public Strangers Strangers { get; } = new();
 
-    /// <summary>How a line stands that spoke last at an instant; without rules in force a line that ever spoke is taken as online.</summary>
+    /// <summary>The state of a line whose last packet came at the given instant. Without rules in force, a line that has ever sent a packet counts as
+    /// online.</summary>
     public LinkState StateOf(DateTimeOffset? last, Station? station, DateTimeOffset now) =>
         ruleAt(now) is { } rule ? LinkSilence.At(last, now, station?.RtdInterval ?? UsualInterval, rule, grace).State
         : last is null ? LinkState.Never

@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
-/// <summary>How the lines to the loggers stand this minute.</summary>
+/// <summary>The current state of the lines to the loggers.</summary>
 internal sealed class LinksOverview(VisibleStations stations, LinkBoard links, TimeProvider clock) : IOverviewSource
 {
     public int Order => 10;

@@ -7,19 +7,19 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
-/// <summary>The lines to all monitors the caller may see, with what needs a person first.</summary>
+/// <summary>Lists the lines to all monitors the caller may see, those that need attention first.</summary>
 internal static class ListLinks
 {
     // An outlet that was torn down never gets a logger again, so its warning has to end.
     private const int LeftOutletDays = 90;
 
-    // The checks of a clock: far off, off.
+    // The codes of the clock checks: far off, then off.
     private static readonly string[] ClockChecks = ["L03", "L02"];
 
     /// <param name="Id">Monitor.</param>
     /// <param name="State">online, late, silent or never.</param>
-    /// <param name="LastPacketAt">When it last spoke.</param>
-    /// <param name="LastCommandName">What it said.</param>
+    /// <param name="LastPacketAt">When its last packet arrived.</param>
+    /// <param name="LastCommandName">The command of that packet.</param>
     /// <param name="ClockSeconds">Its clock minus ours; null before the first packet.</param>
     /// <param name="Packets">Since the monitor was registered.</param>
     /// <param name="Refused">Packets not answered since then.</param>
@@ -161,7 +161,7 @@ internal static class ListLinks
         );
     }
 
-    // The outlets whose binding to this logger has ended, and for which no logger speaks now.
+    // The outlets whose binding to this logger has ended, and to which no logger is bound now.
     private static IEnumerable<string> LeftOutlets(Station station, VisibleStations stations, DateOnly day) =>
         station
             .Bindings.Where(binding => !station.Idle && binding.Until < day && binding.Until >= day.AddDays(-LeftOutletDays))
@@ -205,7 +205,7 @@ internal static class ListLinks
             "clockSeconds" => row => Math.Abs(row.ClockSeconds ?? 0),
             "packets" => row => row.Packets,
             "refused" => row => row.Refused,
-            // What needs a person stands on top.
+            // Lines that need attention come first.
             _ => row => (row.Warnings.Count == 0, row.State == LinkState.Online, row.EnterpriseName),
         };
         return sort?.StartsWith('-') == true ? rows.OrderByDescending(by) : rows.OrderBy(by);

@@ -8,11 +8,11 @@ using Medium = Qingjian.Hj212.Medium;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
-/// <summary>Stored packets of one monitor, and any of them taken apart; or a packet pasted by hand.</summary>
+/// <summary>Lists the stored packets of one monitor, and inspects a stored packet or one pasted by hand.</summary>
 internal static class ListPackets
 {
     /// <param name="Qn">The packet's own time (QN, else DataTime), Beijing.</param>
-    /// <param name="Marks">Chinese words for what was let pass.</param>
+    /// <param name="Marks">Chinese words for the deviations that were tolerated.</param>
     internal sealed record PacketRow(
         string Id,
         DateTimeOffset ReceivedAt,
@@ -41,7 +41,7 @@ internal static class ListPackets
     );
 
     /// <param name="Root">Root of the batch in the evidence log.</param>
-    /// <param name="Place">Place of the packet in its batch, from 1; 0 behind a damaged block.</param>
+    /// <param name="Place">The position of the packet in its batch, from 1; 0 if it follows a damaged block.</param>
     /// <param name="Packets">Packets of the batch.</param>
     /// <param name="Intact">Whether the stored packets of the batch still give that root.</param>
     /// <param name="Unreadable">Which of them lie in damaged blocks, so that the root cannot be checked; null for none.</param>
@@ -96,7 +96,7 @@ internal static class ListPackets
                     ListLinks.NameOf(key.Cn)
                 )),
         ];
-        // A logger whose clock is far off does not show in the period: its newest packets do.
+        // Packets of a logger whose clock is far off fall outside the period, so its newest packets are shown instead.
         if (rows.Count + damaged.Count == 0 && before is null && from is null && links.Find(station.Mn) is { } link)
             rows =
             [

@@ -4,7 +4,7 @@ using System.Net.Sockets;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
-/// <summary>Accepts connections and watches their clocks.</summary>
+/// <summary>Accepts connections and checks their timeouts.</summary>
 internal sealed class Listener(SessionServices services, TimeProvider clock, ILogger log) : IDisposable
 {
     private readonly ConcurrentDictionary<StationSession, byte> sessions = new();

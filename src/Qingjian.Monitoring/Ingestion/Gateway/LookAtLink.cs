@@ -77,7 +77,7 @@ internal static class LookAtLink
             );
     }
 
-    // Newest first. An analyser has a clock of its own.
+    // The commands that set the logger's own clock, newest first. Those for an analyser, which has its own clock, are left out.
     private static async Task<List<Conversation>> ClocksTold(string monitor, GatewayDb db, CancellationToken ct) =>
         (
             await db

@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
-/// <summary>Packets are shown without their password: whoever reads it could speak as the logger.</summary>
+/// <summary>Packets are shown without their password, because anyone who read it could impersonate the logger.</summary>
 internal static partial class MaskPassword
 {
     /// <summary>The text with every password and key in it replaced by six stars, however its field is spelled.</summary>

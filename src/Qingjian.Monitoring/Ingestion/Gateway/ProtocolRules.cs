@@ -33,7 +33,7 @@ internal sealed class ProtocolRules : IDisposable
 
     public Terms Terms => desk.Terms;
 
-    /// <summary>The reader of this thread: use it up before the next await.</summary>
+    /// <summary>The reader of this thread; finish using it before the next await.</summary>
     public PacketReader Reader => desk.Readers.Value!;
 
     /// <summary>A reader of stored packets; it opens them with any key that their logger ever had.</summary>

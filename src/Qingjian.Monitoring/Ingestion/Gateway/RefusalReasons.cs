@@ -12,7 +12,7 @@ internal static class RefusalReasons
     public const string WrongLength = "length-wrong";
     public const string OutsideTimeWindow = "time-window";
 
-    /// <summary>Our fault and no check of the logger: its registered password or key does not open.</summary>
+    /// <summary>The platform's fault, not the logger's: the logger's registered password or key cannot be decrypted.</summary>
     public const string KeyLost = "key-lost";
 
     /// <summary>A packet in plain text from a logger that has a key: anybody who knows its password could have sent it.</summary>

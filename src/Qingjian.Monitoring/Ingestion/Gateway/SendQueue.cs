@@ -2,8 +2,8 @@ using System.Net.Sockets;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
-/// <summary>Sends without waiting; what the peer does not take at once is kept, within <see cref="GatewayOptions.UnsentBytes"/>, and sent as it
-/// makes room.</summary>
+/// <summary>Sends without blocking. Bytes that the peer does not accept at once are buffered, up to <see cref="GatewayOptions.UnsentBytes"/>, and sent when it
+/// has room.</summary>
 internal sealed class SendQueue(Socket socket, GatewayOptions options)
 {
     private readonly Lock guard = new();
@@ -12,7 +12,7 @@ internal sealed class SendQueue(Socket socket, GatewayOptions options)
     private DateTimeOffset stuckSince;
     private bool draining;
 
-    /// <summary>False when the connection is broken or its limit reached.</summary>
+    /// <summary>Returns false when the connection is broken or the buffer is full.</summary>
     public bool Send(ReadOnlySpan<byte> bytes, DateTimeOffset now)
     {
         lock (guard)

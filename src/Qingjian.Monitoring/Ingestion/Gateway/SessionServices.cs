@@ -35,10 +35,11 @@ internal sealed class SessionServices(
     public IPacketListener Hears => hears;
     public ILogger Log => log;
 
-    /// <summary>Set at the end: nothing more is read, what was read is committed and answered.</summary>
+    /// <summary>Set at shutdown: nothing more is read, and the packets already read are committed and answered.</summary>
     public bool Stopping { get; set; }
 
-    /// <summary>A clock that is held for being behind dates no packet: retention would delete it once the clock is right.</summary>
+    /// <summary>While the clock is on hold for being behind, the expected time is used: retention would delete a wrongly dated packet once the clock is
+    /// right.</summary>
     public DateTimeOffset Now => hold?.Jump is { } jump && jump.Shown < jump.Expected ? jump.Expected : clock.GetUtcNow();
 
     /// <summary>The rulings by which packets are admitted. While the clock is held, a data time may fit the clock or the stored time.</summary>
@@ -51,7 +52,7 @@ internal sealed class SessionServices(
             }
             : rules.Rulings;
 
-    /// <summary>The answer a packet asks for, empty when it asks for none. Good until the next call on this thread.</summary>
+    /// <summary>Builds the answer that a packet asks for, empty when it asks for none. The bytes are valid until the next call on this thread.</summary>
     public ReadOnlySpan<byte> AnswerTo(in Packet packet)
     {
         var writer = answer.Value!;
@@ -60,7 +61,7 @@ internal sealed class SessionServices(
         return writer.WrittenSpan;
     }
 
-    /// <summary>Holds refused bytes: all of a registered monitor, of each stranger so many an hour.</summary>
+    /// <summary>Quarantines refused bytes: all those of a registered monitor, and a limited number of packets an hour for each unregistered sender.</summary>
     public void Quarantine(StationSession session, ReadOnlySpan<byte> raw, string reason, string detail, ReadOnlySpan<byte> mn, int cn, DateTimeOffset now)
     {
         health.Unanswered(reason);
@@ -75,7 +76,7 @@ internal sealed class SessionServices(
             links.Strangers.Lost(name, session.Peer, now);
     }
 
-    // Foreign bytes become text only after this: no control characters, no more than an MN can hold.
+    // Turns untrusted bytes into text without control characters and no longer than an MN can be.
     private static string Printable(ReadOnlySpan<byte> mn)
     {
         Span<char> text = stackalloc char[32];

@@ -8,13 +8,14 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
-/// <summary>One connection. Idle it holds no buffer; what it reads it hands over in turns, so that no connection starves another.</summary>
+/// <summary>One connection. It holds no buffer while idle, and processes a limited number of frames in each turn, so that no connection starves
+/// another.</summary>
 internal sealed class StationSession : IDisposable
 {
     private const int FramesPerTurn = 16;
     private static readonly TimeSpan TurnTime = TimeSpan.FromMilliseconds(10);
 
-    // Bytes that are refused cost their sender time: no more than twenty a second of one connection.
+    // The pause after refused bytes, which limits a connection to twenty refusals a second.
     private static readonly TimeSpan AfterRefusal = TimeSpan.FromMilliseconds(50);
 
     private readonly Socket socket;
@@ -118,7 +119,7 @@ internal sealed class StationSession : IDisposable
         Closed,
     }
 
-    /// <param name="For">Of a pause; zero waits for room in the queue.</param>
+    /// <param name="For">The length of a pause; zero means waiting for room in the queue.</param>
     private readonly record struct ReadOutcome(ReadOutcomeKind Kind, TimeSpan For = default)
     {
         public static ReadOutcome Done => new(ReadOutcomeKind.Done);
@@ -194,7 +195,7 @@ internal sealed class StationSession : IDisposable
                 break;
             }
         }
-        // What is left is always the end of what was held.
+        // The unread bytes are always the end of the buffered bytes.
         var consumed = held - (int)input.Length;
         held = (int)input.Length;
         if (consumed > 0 && held > 0)
@@ -238,7 +239,7 @@ internal sealed class StationSession : IDisposable
         return link.Throttle(services.Options.PacketsPerSecond, services.Options.PacketBurst, now.ToUnixTimeMilliseconds());
     }
 
-    // A connection speaks for one applicant. His first request is answered once it is stored, and repeats cost no query.
+    // Handles a packet without an MN. A connection serves one applicant, whose first request is answered once it is stored; repeats cost no query.
     private TimeSpan WithoutMn(in Frame frame, in Packet packet, DateTimeOffset now)
     {
         if (packet.Command != 1001)
@@ -303,7 +304,7 @@ internal sealed class StationSession : IDisposable
                 ? "2025版加密包，登记的密钥解不开：请核对数采仪现用的密钥，改正登记后重放"
                 : entry.Text;
         var detail = $"第 {fault.Offset + 1} 字节：{text}";
-        // A sound frame of an unregistered MN: registering comes first, whatever else is wrong.
+        // For a well-formed frame with an unregistered MN, the missing registration is the reason given, whatever else is wrong.
         if (cn != 0 && !mn.IsEmpty && services.Stations.Find(mn) is null)
             services.Quarantine(this, raw, RefusalReasons.UnknownMn, $"MN 未登记；{detail}", mn, cn, now);
         else if (fault.Rule == Finding.EncryptedNoKey && services.Stations.Find(mn) is { KeyLost: true })
@@ -321,7 +322,7 @@ internal sealed class StationSession : IDisposable
         Close(reason);
     }
 
-    /// <summary>An MN as this connection writes it: the registry has capitals, a logger may know its own name in small letters only.</summary>
+    /// <summary>Returns an MN as this connection spells it: the registry uses upper case, but a logger may recognise its MN in lower case only.</summary>
     public string SpellingOf(string mn)
     {
         var heard = Encoding.ASCII.GetString(lastMn);
@@ -361,7 +362,7 @@ internal sealed class StationSession : IDisposable
                 return;
             var before = badFrames;
             Read(final: true);
-            // Nothing good was in it.
+            // The buffer contained no valid frame.
             if (held == 0 && badFrames > before)
                 Close("frame-unfinished");
         }

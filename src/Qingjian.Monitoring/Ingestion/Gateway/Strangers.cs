@@ -6,11 +6,11 @@ namespace Qingjian.Monitoring.Ingestion.Gateway;
 /// <param name="Mn">Empty when no MN could be read, or when its address had shown too many new ones that day.</param>
 internal sealed record DroppedPackets(string Mn, string Peer, long Packets, DateTimeOffset LastAt);
 
-/// <summary>How much is kept of senders that are not registered: so many packets of each MN an hour, and at least its first, so that
-/// it shows; so many new MNs of an address a day. What is not kept is counted.</summary>
+/// <summary>Limits what is stored from unregistered senders: a number of packets per MN an hour (always the first, so that the MN is visible), and a number of
+/// new MNs per address a day. Dropped packets are counted.</summary>
 internal sealed class Strangers
 {
-    // Above this the memory of a day would be an attacker's to fill.
+    // Without this limit an attacker could fill the memory with one day's senders.
     private const int MaxKnown = 100_000;
 
     // Packets without a legible MN count by their address.
@@ -57,7 +57,7 @@ internal sealed class Strangers
             Drop(mn, peer, 1, now);
     }
 
-    /// <summary>What was dropped and not yet taken.</summary>
+    /// <summary>The counts of dropped packets that have not been taken yet.</summary>
     public IReadOnlyList<DroppedPackets> Dropped
     {
         get
@@ -67,7 +67,7 @@ internal sealed class Strangers
         }
     }
 
-    /// <summary>Hands over what was dropped since the last call, to be written down.</summary>
+    /// <summary>Returns and clears the counts of packets dropped since the last call, so that they can be stored.</summary>
     public IReadOnlyList<DroppedPackets> Take()
     {
         lock (guard)
@@ -78,7 +78,7 @@ internal sealed class Strangers
         }
     }
 
-    /// <summary>Takes back what could not be written.</summary>
+    /// <summary>Puts back counts that could not be stored.</summary>
     public void Return(IReadOnlyList<DroppedPackets> taken)
     {
         lock (guard)
@@ -103,7 +103,7 @@ internal sealed class Strangers
 
     private bool Drop(string mn, IPAddress peer, long packets, DateTimeOffset at)
     {
-        // Addresses too are an attacker's to choose; the count goes on under none.
+        // An attacker can also choose addresses, so beyond the limit packets are counted under 0.0.0.0.
         var key = (mn, dropped.Count < MaxKnown ? peer.ToString() : IPAddress.Any.ToString());
         var before = dropped.GetValueOrDefault(key);
         dropped[key] = new DroppedPackets(mn, key.Item2, (before?.Packets ?? 0) + packets, before?.LastAt > at ? before.LastAt : at);

@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway;
 
-/// <summary>The stations the present caller may see: of his area, of his own enterprise. Others do not exist for him.</summary>
+/// <summary>The stations that the current caller may see: those of the caller's area or own enterprise. Other stations are treated as non-existent.</summary>
 internal sealed class VisibleStations(IStations stations, CallerContext caller)
 {
     public IEnumerable<Station> All => stations.All.Where(MaySee);
@@ -11,7 +11,7 @@ internal sealed class VisibleStations(IStations stations, CallerContext caller)
 
     public IEnumerable<Station> SpeakingFor(string outletId) => stations.SpeakingFor(outletId).Where(MaySee);
 
-    /// <summary>Who speaks for an outlet on a Beijing day, those whose values are the ones of record first.</summary>
+    /// <summary>Lists the stations that report for an outlet on a Beijing day, with those that supply the values of record first.</summary>
     public List<(Station Station, StationBinding Binding)> SpeakersOf(string outletId, DateOnly day) =>
         [
             .. SpeakingFor(outletId)
@@ -20,7 +20,7 @@ internal sealed class VisibleStations(IStations stations, CallerContext caller)
                 .OrderByDescending(each => each.Binding.Record),
         ];
 
-    /// <summary>By monitor id; null when unknown or foreign.</summary>
+    /// <summary>Finds a station by its monitor id; null when it is unknown or the caller may not see it.</summary>
     public Station? Find(string monitorId) => stations.All.FirstOrDefault(station => station.MonitorId == monitorId && MaySee(station));
 
     public Station? OfMn(string mn) => stations.Find(mn) is { } station && MaySee(station) ? station : null;

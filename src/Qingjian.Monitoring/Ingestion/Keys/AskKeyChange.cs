@@ -3,8 +3,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Keys;
 
-/// <summary>An engineer asks for new keys for some loggers, takes that back, or says who else uses their keys.
-/// A logger that is offline gets its key when it next reports.</summary>
+/// <summary>An engineer requests new keys for some loggers, cancels the request, or states whether their keys are shared. A logger that is offline gets its key
+/// when it next reports.</summary>
 internal static class AskKeyChange
 {
     private const int Max = 1000;

@@ -7,8 +7,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Keys;
 
-/// <summary>更换密钥: each gateway sends new keys to the loggers that are connected to it, and registers a key whose 9012 was lost when a packet comes
-/// under it. What is wanted and what was sent stands in the registry, so any program can go on where another stopped.</summary>
+/// <summary>更换密钥: each gateway sends new keys to the loggers connected to it, and registers a key whose 9012 was lost when a packet encrypted with that key
+/// arrives. Requests and sent keys are stored in the registry, so any program can continue where another stopped.</summary>
 internal sealed class ChangeKeys(
     IServiceScopeFactory scopes,
     IStations stations,
@@ -52,7 +52,7 @@ internal sealed class ChangeKeys(
         }
     }
 
-    // A request under the key before crossed our answer to it.
+    // Records a logger's request for a new key. A request encrypted with the previous key crossed our answer in transit and is ignored.
     private async Task NoteRequest(Link link, CancellationToken ct)
     {
         if (

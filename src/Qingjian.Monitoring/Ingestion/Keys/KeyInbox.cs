@@ -4,7 +4,8 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Monitoring.Ingestion.Keys;
 
-/// <summary>One line for the loggers whose plain packets wait in the quarantine, and one for those of which nobody has said who else uses their key.</summary>
+/// <summary>One inbox item for the loggers whose unencrypted packets wait in the quarantine, and one for the loggers whose key sharing has not been
+/// stated.</summary>
 internal sealed class KeyInbox(CallerContext caller, VisibleStations stations, LinkBoard links, IRawStore raw, KeyPlan plan, TimeProvider clock) : IInboxSource
 {
     private const string Kind = "加密密钥";

@@ -3,10 +3,10 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Keys;
 
-/// <summary>When the key of a logger is to be changed, and what stands against it.</summary>
+/// <summary>Decides when the key of a logger is to be changed, and what prevents the change.</summary>
 internal sealed class KeyPlan(IServiceScopeFactory scopes)
 {
-    /// <summary>The obstacle of a logger of which nobody has said who else uses its key.</summary>
+    /// <summary>The obstacle for a logger whose key sharing has not been stated.</summary>
     public const string Unstated = "尚未确认密钥是否与其他平台共用；确认为“仅本平台使用”后才会更换";
 
     private const int HourlyTries = 3,
@@ -21,13 +21,14 @@ internal sealed class KeyPlan(IServiceScopeFactory scopes)
     public static DateTimeOffset? NotBefore(Station station) =>
         station is { KeyTries: 0, KeyWantedBy: not ChangeKeys.ByLogger } ? null : station.KeySentAt?.AddHours(station.KeyTries < HourlyTries ? 1 : 24);
 
-    /// <summary>What the line shows of a change that is stuck, in Chinese, or null. A key sent by hand has one attempt only.</summary>
+    /// <summary>The Chinese warning that the link shows for a stuck key change, or null. A key sent by hand has one attempt only.</summary>
     public static string? Warning(Station station, DateTimeOffset now) =>
         !station.KeyNext.IsEmpty && (station.KeyTries > 1 || station.KeySentAt?.AddHours(1) <= now) ? "更换密钥没有得到确认"
         : station.State == MonitorState.Active && DueAt(station)?.AddDays(1) <= now ? "密钥到期后没有换成，原因见“加密密钥”"
         : null;
 
-    /// <summary>Reads the upper platforms, and gives a function that says in Chinese why a logger gets no key of our making, or null.</summary>
+    /// <summary>Reads the upper platforms and returns a function that says in Chinese why the platform may not generate a key for a logger, or returns
+    /// null.</summary>
     public async Task<Func<Station, string?>> Obstacles(CancellationToken ct)
     {
         await using var scope = scopes.AsSystem();

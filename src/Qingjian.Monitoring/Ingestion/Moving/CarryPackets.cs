@@ -4,10 +4,10 @@ using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Monitoring.Ingestion.Moving;
 
-/// <summary>Raw packets and quarantine, from the month files to PostgreSQL.</summary>
+/// <summary>Copies the raw packets and the quarantine from the month files to PostgreSQL.</summary>
 internal static class CarryPackets
 {
-    // The stores give a month of its own to a clock that is less than 400 days off.
+    // The stores create a monthly partition for packets whose clock is less than 400 days off.
     private const int NearMonths = 13;
 
     private readonly record struct Key(long Qn, string Mn, long Cn, long Pno);
@@ -24,7 +24,8 @@ internal static class CarryPackets
             using var lease = files.Rent(month);
             if (lease is null)
                 continue;
-            // Chunks rise with the files. Each file answers for all since the one before, so a month that was let go meanwhile goes here too.
+            // Chunk numbers rise from file to file. Each file covers all chunks since the previous file, so a month deleted in the meantime is deleted from the
+            // target too.
             var last = Math.Max(after, lease.File.Scalar("SELECT last FROM chunk ORDER BY first DESC LIMIT 1"));
             var (from, until) = (after + 1, month == months[^1] ? long.MaxValue >> RawId.PositionBits : last + 1);
             carrier.Part(Path.GetFileName(files.PathOf(month)), stamp is null ? null : $"{stamp} {months[0]} {from} {until}", () =>
@@ -71,12 +72,12 @@ internal static class CarryPackets
             var stored = SqliteRawBlocks.BytesOf(file, row);
             var chunk = RawChunk.Of(row, stored, names);
             var bytes = chunk.IsDamaged ? stored : Renumbered(chunk.Bytes.Span, stations);
-            // Damaged bytes go along as they are, with the length 0: under other numbers of stations they might else seem sound.
+            // Damaged bytes are copied unchanged, with the length 0: otherwise they might seem valid under the new station numbers.
             return [row.First, row.Last, row.ReceivedUntil + Month.BeijingOffset, chunk.IsDamaged ? 0L : bytes.Length, row.Packed ? 1L : 0L, bytes];
         }
     }
 
-    // As RawChunk writes them. Only the number of the station changes, and no seal covers that.
+    // Follows the format that RawChunk writes. Only the station number changes, and no seal covers it.
     private static byte[] Renumbered(ReadOnlySpan<byte> chunk, List<int> stations)
     {
         var to = new ArrayBufferWriter<byte>(chunk.Length + 64);
@@ -115,7 +116,8 @@ internal static class CarryPackets
             Width = 3_600_000,
         };
 
-    // Each file counts the revisions of a key from 0, the one table counts on. A key that two files share came early to the one or late to the other.
+    // Each file counts the revisions of a key from 0, whereas the single table counts on across files. A key that two files share arrived early for one file or
+    // late for the other.
     private static Dictionary<Key, long> Taken(MonthFiles files, IEnumerable<Month> before, SqliteFile file, Month month)
     {
         const string keys = "SELECT qn, mn, cn, pno FROM packet CROSS JOIN station ON no = station";

@@ -5,7 +5,7 @@ using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Monitoring.Ingestion.Moving;
 
-/// <summary>Readings with their blocks, revisions, changes and cursor, from the month files to PostgreSQL.</summary>
+/// <summary>Copies the readings with their blocks, revisions, changes and cursor from the month files to PostgreSQL.</summary>
 internal static class CarryReadings
 {
     public static void Run(ITableCopier carrier, string folder)
@@ -22,7 +22,7 @@ internal static class CarryReadings
             using var lease = files.Rent(month);
             if (lease is null)
                 continue;
-            // Without gaps, so that nothing stays behind of a file that is gone.
+            // The time ranges have no gaps, so that no rows of a deleted file remain in the target.
             var until = month == months[^1] ? long.MaxValue : month.Next.StartLocal / 1000;
             var scope = $"time >= {from} AND time < {until}";
             carrier.Part(Path.GetFileName(files.PathOf(month)), stamp is null ? null : $"{stamp} {scope}", () =>
@@ -53,7 +53,7 @@ internal static class CarryReadings
                     Width = 3600,
                 }
             );
-        // A file that no program with blocks has written lacks the table.
+        // A file written only by versions without blocks lacks the table.
         if (file.Scalar("SELECT count(*) FROM sqlite_master WHERE name = 'block'") == 1)
             carrier.Carry(
                 new("monitoring.reading_block", ["time", "station", "hours"], () => file.Rows("SELECT time, station, rowid FROM block", Block))
@@ -81,7 +81,7 @@ internal static class CarryReadings
             )
         );
 
-    // Each file keeps how far the store was when it last carried the cursor.
+    // Each file records the store's progress at the time when the cursor was last written to that file.
     private static TableRows Progress(MonthFiles files) => new("monitoring.reading_progress", ["one", "chunk", "position"], () => files
                 .Rows("SELECT chunk, position FROM progress", row => (Chunk: row.Int64(0), Position: row.Int64(1)))
                 .ToList()

@@ -12,7 +12,7 @@ internal static class FileRows
             yield return read(row);
     }
 
-    /// <summary>Those of all months, oldest first.</summary>
+    /// <summary>Reads the rows of all months, oldest first.</summary>
     public static IEnumerable<T> Rows<T>(this MonthFiles files, string sql, Func<SqliteStatement, T> read)
     {
         foreach (var month in files.List())

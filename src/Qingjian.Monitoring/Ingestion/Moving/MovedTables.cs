@@ -2,11 +2,11 @@ using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Monitoring.Ingestion.Moving;
 
-/// <summary>The native tables in the released format 1, which every later program opens. A move fills these, and the stores make of them at their first
-/// start what they make of any house that is upgraded.</summary>
+/// <summary>The native tables in the released format 1, which every later program opens. A move fills these tables, and at their first start the stores convert
+/// them as in any installation that is upgraded.</summary>
 internal static class MovedTables
 {
-    /// <summary>Finds the keys of one month of reception, which lie among those of all months.</summary>
+    /// <summary>The index that finds the keys of one month of reception among the keys of all months.</summary>
     public const string PacketsById = "raw_packet_moving";
 
     public const string Schema = $"""
@@ -41,7 +41,7 @@ internal static class MovedTables
 
     public static string Chunks(Month month) => Partition("raw_chunk", month, 1);
 
-    /// <summary>Keys of a clock that was far ahead may lie in the default partition; they go into their month.</summary>
+    /// <summary>Keys from a clock that was far ahead may be in the default partition; they are moved to the partition of their month.</summary>
     public static string Packets(Month month) =>
         $"""
             CREATE TEMP TABLE strays AS

@@ -1,9 +1,9 @@
 namespace Qingjian.Monitoring.Ingestion.Moving;
 
-/// <summary>The share of packets and readings in a move from SQLite to PostgreSQL.</summary>
+/// <summary>The part of a move from SQLite to PostgreSQL that copies packets and readings.</summary>
 public static class MovingModule
 {
-    /// <summary>Carries the month files of a data folder, which may be written meanwhile. Packets keep their ids, changes their positions.</summary>
+    /// <summary>Copies the month files of a data folder, which may be written meanwhile. Packets keep their ids, and changes keep their positions.</summary>
     public static void CarryLine(this ITableCopier carrier, string folder)
     {
         ArgumentNullException.ThrowIfNull(carrier);
@@ -12,7 +12,7 @@ public static class MovingModule
         CarryReadings.Run(carrier, folder);
     }
 
-    /// <summary>Takes away what only the move needed.</summary>
+    /// <summary>Drops the index that only the move needed.</summary>
     public static void SettleLine(this ITableCopier carrier)
     {
         ArgumentNullException.ThrowIfNull(carrier);

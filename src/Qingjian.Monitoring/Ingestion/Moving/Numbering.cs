@@ -2,7 +2,8 @@ using Npgsql;
 
 namespace Qingjian.Monitoring.Ingestion.Moving;
 
-/// <summary>Each month file numbers its stations and layouts for itself, PostgreSQL once for all. Numbers that an earlier pass gave stay.</summary>
+/// <summary>Each month file numbers its stations and layouts separately, whereas PostgreSQL has one numbering for all. Numbers assigned in an earlier pass are
+/// kept.</summary>
 internal sealed class Numbering
 {
     private readonly ITableCopier carrier;

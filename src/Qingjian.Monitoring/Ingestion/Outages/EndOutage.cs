@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Ingestion.Outages;
 
-/// <summary>What was missing is there again: a gateway, or a packet.</summary>
+/// <summary>Ends an outage because a gateway is working again or a packet has arrived.</summary>
 internal sealed class EndOutage(OutageRecounts recounts) : EntityAction<Outage, EndOutage.Until>
 {
     internal sealed record Until(DateTimeOffset At);

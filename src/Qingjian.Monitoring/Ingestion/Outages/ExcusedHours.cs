@@ -5,7 +5,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Outages;
 
-/// <summary>Ruling J9: which hours an outlet does not answer for if they are missing or late. Rates, verdicts and checks all ask here.</summary>
+/// <summary>Ruling J9: the hours for which an outlet is not responsible if their values are missing or late. Rates, verdicts and checks all use this
+/// class.</summary>
 internal sealed class ExcusedHours(OurFault ours, Rulebook book, IStations stations, IReadings readings)
 {
     private const string Code = "J9";
@@ -29,7 +30,7 @@ internal sealed class ExcusedHours(OurFault ours, Rulebook book, IStations stati
     public HashSet<DateTime> Of(string outletId, string factor, DateOnly day) =>
         [.. Enumerable.Range(0, 24).Select(hour => day.ToDateTime(new TimeOnly(hour, 0))).Where(hour => Holds(outletId, factor, hour))];
 
-    /// <summary>The factors that an outlet sent around the outage of an hour; null where the hour lies in none.</summary>
+    /// <summary>The factors that an outlet sent around the outage that affects an hour; null where no outage affects it.</summary>
     public IReadOnlySet<string>? SentAround(string outletId, DateTime hour)
     {
         if (ours.OfHour(BeijingTime.InstantOf(hour)) is not { } outage)
@@ -43,7 +44,7 @@ internal sealed class ExcusedHours(OurFault ours, Rulebook book, IStations stati
     {
         var margin = Margin(book, BeijingTime.DayOf(outage.Since));
         var (start, end) = (ours.Before(outage.Since, margin), ours.After(outage.Since, margin));
-        // What was received after that end is left out, so that the answer no longer changes then.
+        // Values received after the end of the margin are left out, so that the result no longer changes from then on.
         return
         [
             .. from station in stations.SpeakingFor(outletId)

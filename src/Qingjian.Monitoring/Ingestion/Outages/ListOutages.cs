@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Ingestion.Outages;
 
-/// <summary>Enterprises read it too: it is what excuses them.</summary>
+/// <summary>Enterprises read this list too, because outages excuse their missing data.</summary>
 internal static class ListOutages
 {
     internal sealed record Row(string Id, OutageCause Cause, DateTimeOffset Since, DateTimeOffset? EndedAt, OutageState State, string? Note, bool Deducted);

@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Ingestion.Outages;
 
-/// <summary>The time that no enterprise answers for: the outages that are ours. Where they overlap, the time counts once.</summary>
+/// <summary>The time for which no enterprise is responsible: the outages that are the platform's fault. Where they overlap, the time counts once.</summary>
 internal sealed class OurFault
 {
     /// <summary>The value of an hour is sent in the hour after, so within this time from its beginning.</summary>
@@ -9,7 +9,7 @@ internal sealed class OurFault
     // In order of time, without overlaps.
     private readonly List<(DateTimeOffset From, DateTimeOffset Until, Outage Outage)> spans = [];
 
-    /// <param name="now">An outage that lasts counts up to this moment.</param>
+    /// <param name="now">An ongoing outage counts up to this moment.</param>
     public OurFault(IEnumerable<Outage> outages, DateTimeOffset now)
     {
         foreach (var outage in outages.Where(outage => outage.State == OutageState.Ours).OrderBy(outage => outage.Since))
@@ -20,10 +20,10 @@ internal sealed class OurFault
         }
     }
 
-    /// <summary>They are few: all are read.</summary>
+    /// <summary>Reads all outages, because there are few.</summary>
     public static async Task<OurFault> Read(MonitoringDb db, CancellationToken ct) => new(await db.Set<Outage>().AsNoTracking().ToListAsync(ct), db.Now);
 
-    /// <summary>How much of a span lies in them.</summary>
+    /// <summary>How much of a time span falls within the outages.</summary>
     public TimeSpan Within(DateTimeOffset from, DateTimeOffset until)
     {
         var sum = TimeSpan.Zero;
@@ -32,15 +32,16 @@ internal sealed class OurFault
         return sum;
     }
 
-    /// <summary>When a logger would have spoken last, had it been silent only while we could hear.</summary>
+    /// <summary>Moves the time of a logger's last packet forward by the outages since then, so that only silence while the platform could receive
+    /// counts.</summary>
     public DateTimeOffset? Excused(DateTimeOffset? last, DateTimeOffset now) => last is { } at ? at + Within(at, now) : null;
 
-    /// <summary>The one that the value of an hour may have been lost in. Null for none.</summary>
+    /// <summary>The outage in which the value of an hour may have been lost, or null.</summary>
     /// <param name="hour">Its beginning.</param>
     public Outage? OfHour(DateTimeOffset hour) =>
         FirstReaching(hour.AddHours(1)) is var at && at < spans.Count && spans[at].From < hour + SentWithin ? spans[at].Outage : null;
 
-    /// <summary>The moment at which we have been able to hear for so long since another.</summary>
+    /// <summary>The moment at which the platform has been able to receive for the given time, counted from a starting moment.</summary>
     public DateTimeOffset After(DateTimeOffset from, TimeSpan listening)
     {
         var end = from + listening;
@@ -49,7 +50,7 @@ internal sealed class OurFault
         return end;
     }
 
-    /// <summary>The same backwards.</summary>
+    /// <summary>The moment from which the platform was able to receive for the given time, counted back from an end moment.</summary>
     public DateTimeOffset Before(DateTimeOffset until, TimeSpan listening)
     {
         var start = until - listening;

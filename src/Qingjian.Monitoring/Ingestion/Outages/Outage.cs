@@ -18,7 +18,7 @@ internal enum OutageCause
     [Label("没有收到任何报文")]
     NoPackets,
 
-    /// <summary>None ran, or none could store.</summary>
+    /// <summary>No gateway was running, or none could store packets.</summary>
     [Label("网关没有工作")]
     NoGateway,
 
@@ -27,11 +27,11 @@ internal enum OutageCause
     Entered,
 }
 
-/// <summary>平台中断: a time in which the house heard no logger. It is the house's fault until an engineer rules otherwise, which he may do before its
-/// end.</summary>
+/// <summary>平台中断: a time in which the platform received nothing from any logger. The outage counts as the platform's fault until an engineer rules otherwise,
+/// which he may do before its end.</summary>
 internal sealed class Outage : IStateful<OutageState>, IInstallationWide
 {
-    /// <summary>A shorter one is none.</summary>
+    /// <summary>A shorter interruption does not count as an outage.</summary>
     public static readonly TimeSpan Shortest = TimeSpan.FromMinutes(5);
 
     public required string Id { get; init; }

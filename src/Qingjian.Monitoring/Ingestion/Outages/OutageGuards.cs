@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Ingestion.Outages;
 /// <summary>Who may enter or change an outage, and which times it may have.</summary>
 internal sealed class OutageGuards(MonitoringDb db, IStations stations)
 {
-    /// <summary>An outage holds for every enterprise, so it is for an engineer whose area has them all.</summary>
+    /// <summary>An outage applies to every enterprise, so only an engineer whose area includes them all may change it.</summary>
     public Refusal? OfArea() =>
         stations.All.All(station => station.EnterpriseId == Station.NoEnterprise || station.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal))
             ? null

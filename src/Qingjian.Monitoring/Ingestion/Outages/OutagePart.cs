@@ -2,7 +2,8 @@ using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Monitoring.Ingestion.Outages;
 
-/// <summary>Tells the administrator that listening gateways hear nobody. That none listens, the gateways' own parts tell.</summary>
+/// <summary>Warns the administrator when the gateways are listening but receive nothing. If no gateway is listening, the gateways' own health parts report
+/// that.</summary>
 internal sealed class OutagePart(MonitoringDb db) : IHealthSource
 {
     public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct)

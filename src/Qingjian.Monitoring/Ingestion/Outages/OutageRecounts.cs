@@ -2,7 +2,7 @@ using Qingjian.Judgement;
 
 namespace Qingjian.Monitoring.Ingestion.Outages;
 
-/// <summary>What has to be worked out again. Each is done by one job.</summary>
+/// <summary>What has to be recalculated. Each subject is handled by one job.</summary>
 internal enum RecountSubject
 {
     Rates,
@@ -10,7 +10,7 @@ internal enum RecountSubject
     Findings,
 }
 
-/// <summary>Days that wait to be worked out again because an outage in them was recorded or changed.</summary>
+/// <summary>Days that wait to be recalculated because an outage in them was recorded or changed.</summary>
 internal sealed class OutageRecount
 {
     public required string Id { get; init; }
@@ -20,7 +20,7 @@ internal sealed class OutageRecount
     public DateTimeOffset DueAt { get; init; }
 }
 
-/// <summary>The queue of these days. They are added in the transaction that changes the outage, and removed when the work is done.</summary>
+/// <summary>The queue of days to recalculate. They are added in the transaction that changes the outage, and removed when the work is done.</summary>
 internal sealed class OutageRecounts(MonitoringDb db, Rulebook book)
 {
     /// <summary>Asks for a recount now, and for another when it is known which loggers have come back.</summary>
@@ -41,11 +41,11 @@ internal sealed class OutageRecounts(MonitoringDb db, Rulebook book)
             );
     }
 
-    /// <summary>Those that are not done, due or not.</summary>
+    /// <summary>Lists the recounts that are not done, whether due or not.</summary>
     public Task<List<OutageRecount>> Waiting(RecountSubject subject, CancellationToken ct) =>
         db.Set<OutageRecount>().AsNoTracking().Where(row => row.Subject == subject).ToListAsync(ct);
 
-    /// <summary>Hands the days that are due to some work, each once and in order. They stay in the queue if it fails.</summary>
+    /// <summary>Passes the days that are due to a callback, each once and in order. They stay in the queue if the callback fails.</summary>
     public async Task WorkOff(RecountSubject subject, Func<List<DateOnly>, Task> work, CancellationToken ct)
     {
         var due = (await Waiting(subject, ct)).FindAll(row => row.DueAt <= db.Now);

@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Ingestion.Outages;
 
-/// <summary>Says whose fault it was.</summary>
+/// <summary>Rules whether an outage was the platform's fault.</summary>
 internal sealed class RuleOnOutage(OutageGuards guards, OutageRecounts recounts) : EntityAction<Outage, ReasonRequest>
 {
     public override Task<Refusal?> Guard(Outage entity, UnitOfWork work) => Task.FromResult(guards.OfArea());

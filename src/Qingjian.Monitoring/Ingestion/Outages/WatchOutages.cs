@@ -7,8 +7,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Outages;
 
-/// <summary>Finds the outages. It notes each time that a gateway listens, so a time in which nothing ran at all is found afterwards; for that it runs in
-/// the gateways too, which may outlive the workers.</summary>
+/// <summary>Detects outages. Each run records that a gateway is listening, so a time in which nothing ran at all is detected afterwards. The job therefore also
+/// runs in the gateways, which may outlive the workers.</summary>
 [Job("平台中断监视", InEach = NodeRoles.Gateway | NodeRoles.Worker)]
 internal sealed class WatchOutages(
     MonitoringDb db,
@@ -25,21 +25,22 @@ internal sealed class WatchOutages(
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
     private const string Listened = "outage-listened";
 
-    // Silence means something where several enterprises, which share no fuse, had each been sending more often than it takes to become an outage.
+    // Silence counts as an outage only where several enterprises, which share no power supply, had each been sending at intervals shorter than the shortest
+    // outage.
     private const int Enterprises = 3,
         BusyMinutes = 4;
 
-    // A house of hourly loggers asks this most of the time, so only the most talkative are looked up.
+    // An installation with hourly loggers runs this check most of the time, so only the loggers that send most are looked up.
     private const int MaxAsked = 200;
     private static readonly TimeSpan Before = TimeSpan.FromMinutes(10);
 
     public async Task Run(CancellationToken ct)
     {
         await using var lease = await leases.TryTake("outages", ct);
-        // A house that never had a packet misses none.
+        // An installation that has never received a packet cannot have an outage.
         if (lease is null || !listening.IsKnown || links.All.Max(link => link.LastPacketAt) is not { } newest)
             return;
-        // As it is stored: the finer instant would be later than the outage that began with it, and end it.
+        // Truncated to milliseconds, as it is stored: the finer instant would be later than the outage that began with it, and would end that outage.
         var heard = DateTimeOffset.FromUnixTimeMilliseconds(newest.ToUnixTimeMilliseconds());
         var (now, storing) = (db.Now, listening.Storing);
         var noted = await LastListened(db, ct);
@@ -51,7 +52,7 @@ internal sealed class WatchOutages(
         // A start with the clock ahead must not excuse everybody until that day comes.
         if (last?.EndedAt > now + Outage.Shortest)
             await workflow.Run<EndOutage, EndOutage.Until>(last, new(now), ct);
-        // Those that are found never overlap, also where the program died between the end of one and its note.
+        // Detected outages never overlap, even if the program died between ending an outage and recording that it was listening.
         var listened = Later(noted ?? now, last?.EndedAt);
 
         if (last is { EndedAt: null })
@@ -81,7 +82,7 @@ internal sealed class WatchOutages(
             ? DateTimeOffset.FromUnixTimeMilliseconds(at)
             : null;
 
-    // A stray packet ends an outage, and does not make the silence after it anybody else's.
+    // A stray packet ends an outage, but the silence after that packet is still the platform's fault.
     private bool WereDue(DateTimeOffset heard, Outage? last) =>
         (last is { Cause: OutageCause.NoPackets, State: OutageState.Ours } && heard - last.EndedAt < Before)
         || stations
@@ -93,7 +94,7 @@ internal sealed class WatchOutages(
             .Skip(Enterprises - 1)
             .Any();
 
-    // By what it did: the interval in its registration is often a default.
+    // Judges by what the logger actually sent, because the interval in its registration is often a default.
     private bool WasBusy(Station station, DateTimeOffset heard) =>
         new[] { PeriodKind.Realtime, PeriodKind.Minute }
             .SelectMany(kind => readings.Of(station.Mn, kind, heard - Before - Before, heard + Before))

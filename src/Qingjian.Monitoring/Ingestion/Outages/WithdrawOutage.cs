@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Ingestion.Outages;
 
-/// <summary>Takes back an outage that was entered by mistake.</summary>
+/// <summary>Withdraws an outage that was entered by mistake.</summary>
 internal sealed class WithdrawOutage(OutageGuards guards, OutageRecounts recounts) : EntityAction<Outage, ReasonRequest>
 {
     public override Task<Refusal?> Guard(Outage entity, UnitOfWork work) =>

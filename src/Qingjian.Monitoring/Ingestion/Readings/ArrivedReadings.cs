@@ -2,7 +2,7 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-/// <summary>Tells, within the program, that readings came to be stored: pages look again, the judge looks at the changes.</summary>
+/// <summary>Announces within the program that readings were stored, so that pages refresh and the judging reads the changes.</summary>
 internal sealed class ArrivedReadings
 {
     private volatile TaskCompletionSource next = New();
@@ -10,7 +10,7 @@ internal sealed class ArrivedReadings
     /// <summary>Raised after each stored batch with what it held; handlers must be quick and must not throw.</summary>
     public event Action<IReadOnlyList<IncomingReading>>? Arrived;
 
-    /// <summary>The same for a batch with period values.</summary>
+    /// <summary>Raised after each stored batch that contains period values.</summary>
     public event Action? PeriodsArrived;
 
     public void Stored(IReadOnlyList<IncomingReading> batch)
@@ -31,7 +31,7 @@ internal sealed class ArrivedReadings
         PeriodsArrived?.Invoke();
     }
 
-    /// <summary>There may be period values that another program has stored.</summary>
+    /// <summary>Wakes the waiting readers, because another program may have stored period values.</summary>
     public void Wake() => Interlocked.Exchange(ref next, New()).TrySetResult();
 
     /// <summary>Completes when a period value has been stored after this call.</summary>

@@ -4,8 +4,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-/// <summary>Makes readings of split packets (PNUM, PNO). Each part's whole items count at once; when the last part is there the whole
-/// message is read again, which adds what was cut through. Used by the one thread that fills readings; what it holds is bounded by
+/// <summary>Makes readings from split packets (PNUM, PNO). Each part's complete items count at once; when the last part arrives the whole message is read
+/// again, which adds the items that were split. Used only by the thread that fills readings. Its memory is bounded by
 /// <see cref="Hj212.Rulings.MostJoinedBytes"/> for a message and by <see cref="MaxBytes"/> in all.</summary>
 internal sealed class AssembleParts(ProtocolRules rules, IStations stations, LinkBoard links, PackPacket pack)
 {
@@ -31,17 +31,17 @@ internal sealed class AssembleParts(ProtocolRules rules, IStations stations, Lin
         batch.AddRange(readings);
     }
 
-    /// <summary>Once for a batch: parts whose whole message is in it too need not be stored one by one.</summary>
+    /// <summary>Called once per batch. Removes the parts whose whole message is also in the batch, as they need not be stored separately.</summary>
     public void DropJoined(List<IncomingReading> batch)
     {
         batch.RemoveAll(single => joined.Contains(single.Part.Origin));
         joined.Clear();
     }
 
-    /// <summary>A part of before the last stop: known again, not read again.</summary>
+    /// <summary>Remembers a part that arrived before the last shutdown, without making readings from it again.</summary>
     public void Remember(in Packet packet, PacketStatus status, Origin origin) => joiner.Add(packet, status, Received(origin), origin);
 
-    /// <summary>What has waited too long: a finding for the line, and the whole items of what came.</summary>
+    /// <summary>Expires the messages that have waited too long: records a finding for the link and adds the complete items of the parts received.</summary>
     public void Expire(DateTimeOffset now, List<IncomingReading> batch)
     {
         foreach (var set in joiner.Expire(now))
@@ -57,7 +57,7 @@ internal sealed class AssembleParts(ProtocolRules rules, IStations stations, Lin
 
     private bool TryRead(SplitSet set, Station station, Origin origin, List<IncomingReading> readings)
     {
-        // Whatever part came last, the message is as new as its newest.
+        // Whichever part came last, the message takes the QN time of its newest part.
         foreach (var ticket in set.Tickets)
             if (ticket is Origin part && part.QnTime > origin.QnTime)
                 origin = origin with { QnTime = part.QnTime };

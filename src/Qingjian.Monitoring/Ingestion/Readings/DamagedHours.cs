@@ -14,8 +14,8 @@ internal sealed class DamagedBlockException(string mn, long start)
     public bool Holds(IncomingReading reading) => reading.Kind == PeriodKind.Hour && reading.Mn == mn && HourBlock.StartOf(reading.Time) == start;
 }
 
-/// <summary>The damaged blocks that work over many outlets has passed over since the start. Their hours must not count as missing, so what was judged
-/// and counted of them stays as it is.</summary>
+/// <summary>The damaged blocks that work over many outlets has skipped since the program started. Their hours must not count as missing, so their verdicts and
+/// counts stay as they are.</summary>
 internal sealed class DamagedHours(ILogger<DamagedHours> log)
 {
     private readonly ConcurrentDictionary<string, DamagedBlockException> met = new(StringComparer.Ordinal);
@@ -28,7 +28,7 @@ internal sealed class DamagedHours(ILogger<DamagedHours> log)
             log.LogError(block, "A block of archived hours is damaged, and passed over.");
     }
 
-    /// <summary>What is read; null where that needs a damaged block.</summary>
+    /// <summary>Returns the result of a read, or null where the read needs a damaged block.</summary>
     public T? OrNull<T>(Func<T> read)
         where T : class
     {
@@ -43,7 +43,7 @@ internal sealed class DamagedHours(ILogger<DamagedHours> log)
         }
     }
 
-    /// <summary>Does some work, up to where it needs a damaged block.</summary>
+    /// <summary>Runs the work and stops it where it needs a damaged block.</summary>
     public async Task PassOver(Func<Task> work)
     {
         try

@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Ingestion.Readings;
 /// <summary>Draws the readings of one source over a stretch of time: points, limits, gaps by name, marks.</summary>
 internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources sources, ISourceRules rules, IOverlays overlays, TimeProvider clock)
 {
-    // As far back as a first value is looked for; who was silent for longer than a year was connected all the same.
+    // How far back to look for an earlier value; a source that was silent for over a year still counts as connected.
     private static readonly TimeSpan LooksBack = TimeSpan.FromDays(400);
 
     public async Task<Series> Of(ReadSource.Source source, Query query, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
@@ -59,7 +59,7 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
         SeriesOf NewLine() => new(query.Shown, step, from, until, Math.Clamp(query.Points, 50, 5000));
     }
 
-    // A month at a time: holding a year of unpacked readings costs the collector of memory more than it costs to read them.
+    // Readings are read a month at a time, because holding a year of unpacked readings costs more in garbage collection than reading them does.
     private static IEnumerable<(DateTimeOffset Start, DateTimeOffset End)> Months(DateTimeOffset start, DateTimeOffset until)
     {
         while (until - start > TimeSpan.FromDays(31))
@@ -74,7 +74,7 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
     private static string Origin(ImportedFrom? from) =>
         $"来自{(from is null ? "其他系统的清单" : $"导入的文件“{from.FileName}”")}，不是数采仪上传{(from?.Judged == true ? "" : "，不参与判定")}。";
 
-    // Nobody should take a list of another system for what a logger sent.
+    // Marks imported stretches, so that nobody mistakes another system's list for what a logger sent.
     private static IEnumerable<SeriesMark> PastOf(List<(DateTimeOffset Time, string? Imported)> rows, TimeSpan step)
     {
         SeriesMark? stretch = null;
@@ -92,8 +92,8 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
             yield return stretch;
     }
 
-    /// <summary>When the source began to be heard, as far as the stretch shows it: not before a logger was bound to it, nor before the first that one ever
-    /// sent.</summary>
+    /// <summary>When the source began to report, as far as the period shows it: not before a logger was bound to it, nor before the first value that a logger
+    /// ever sent.</summary>
     private DateTimeOffset ConnectedAt(ReadSource.Source source, List<(DateTimeOffset Time, string? Imported)> rows, DateTimeOffset from, TimeSpan step)
     {
         if (rows.Count > 0 && rows[0].Time - from < step)
@@ -133,7 +133,7 @@ internal sealed class DrawSeries(ReadSource read, IReadings readings, ISources s
         ];
     }
 
-    // Hour limits beside shorter values too: that is what they grow into.
+    // Hour limits are also shown beside values of shorter periods, because those values make up the hour value.
     private static bool Fits(LimitPeriod period, PeriodKind kind) =>
         kind == PeriodKind.Day ? period == LimitPeriod.Day : period is LimitPeriod.Hour or LimitPeriod.Instant or LimitPeriod.Day;
 

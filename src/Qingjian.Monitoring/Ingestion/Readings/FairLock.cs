@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-/// <summary>A lock that goes to whoever waits for it: long work in short steps cannot take it again before him. Not to be entered twice.</summary>
+/// <summary>A lock that goes to the waiting thread, so that long work done in short steps cannot take it again first. It is not re-entrant.</summary>
 internal sealed class FairLock
 {
     private readonly Lock next = new(),

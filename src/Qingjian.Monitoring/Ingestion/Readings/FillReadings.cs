@@ -7,18 +7,18 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-/// <summary>What a worker of a cluster tells the thread that fills his readings.</summary>
+/// <summary>What a worker of a cluster provides to the thread that fills its readings.</summary>
 internal interface IShareOfFilling
 {
-    /// <summary>The lanes that are his at present.</summary>
+    /// <summary>The lanes that this worker holds at present.</summary>
     Lanes Mine { get; }
 
     /// <summary>Reads stations, keys and suffixes anew: the gateway that admitted a packet may have known them sooner.</summary>
     void CatchUp();
 }
 
-/// <summary>Makes readings of the stored raw packets, in their order, in batches, from where it stopped (AcceptPacket of the life of a
-/// packet). It only ever reads what is durable, so a crash costs nothing but doing the last batch again.</summary>
+/// <summary>Makes readings of the stored raw packets, in their order, in batches, from where it stopped (AcceptPacket in the life cycle of a packet). It only
+/// ever reads what is durable, so a crash costs nothing but doing the last batch again.</summary>
 internal sealed class FillReadings : IDisposable
 {
     private const int MaxPackets = 40_000;
@@ -73,7 +73,7 @@ internal sealed class FillReadings : IDisposable
         Look();
     }
 
-    /// <summary>There may be new raw packets.</summary>
+    /// <summary>Wakes the thread, because there may be new raw packets.</summary>
     public void Look() => wanted.Set();
 
     private void Work()
@@ -176,7 +176,7 @@ internal sealed class FillReadings : IDisposable
                 arrivals.Stored(batch);
                 return;
             }
-            // Nobody can tell whether such an hour is new or a correction: it stays a raw packet.
+            // An hour of a damaged block cannot be recognised as new or as a correction, so it is kept only as a raw packet.
             catch (DamagedBlockException block) when (batch.Exists(block.Holds))
             {
                 damaged.Met(block);
@@ -197,7 +197,7 @@ internal sealed class FillReadings : IDisposable
 
     private static bool IsPart(LanePlaces places, in RawChunkReader packet) => places.Lanes.Carry(packet.Mn) && packet.Frame.IndexOf(";PNO="u8) >= 0;
 
-    // Parts that came before the last stop lie behind the cursor; their message may still be waiting for the rest.
+    // Parts that arrived before the last shutdown are behind the cursor, but their message may still be waiting for the rest.
     private void RememberParts(Stretch present)
     {
         var cursor = present.Places.Least;
@@ -228,7 +228,7 @@ internal sealed class FillReadings : IDisposable
         return chunk.ReceivedUntil;
     }
 
-    /// <param name="batch">Null when a part of before the last stop is only to be remembered.</param>
+    /// <param name="batch">Null when a part from before the last shutdown is only to be remembered.</param>
     private void Read(Stretch present, in RawChunkReader packet, RawChunk chunk, List<IncomingReading>? batch)
     {
         var bytes = chunk.Bytes.Slice(packet.FrameStart, packet.Frame.Length);

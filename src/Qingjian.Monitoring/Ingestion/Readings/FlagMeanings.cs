@@ -9,7 +9,7 @@ internal sealed class FlagMeanings(Func<Rulebook> law)
     /// <summary>What engineers have registered; <see cref="KnowDeviceFlags"/> keeps it current.</summary>
     public IReadOnlyDictionary<(string Mn, string Flag), StandardFlag> Registered { get; set; } = new Dictionary<(string, string), StandardFlag>();
 
-    /// <summary>Null where the letter says it all.</summary>
+    /// <summary>Returns null where the flag's letter needs no further explanation.</summary>
     public FlagMeaning? Of(StoredReading reading, char letter, string? text, FactorMarks marks)
     {
         if (marks.HasFlag(FactorMarks.CutFlag))

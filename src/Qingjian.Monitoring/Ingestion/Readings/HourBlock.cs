@@ -11,7 +11,7 @@ namespace Qingjian.Monitoring.Ingestion.Readings;
 /// means the same in every store. Where an hour has a row as well, the row counts.</summary>
 internal static class HourBlock
 {
-    /// <summary>Blocks made in one transaction, for which new readings wait.</summary>
+    /// <summary>The number of blocks made in one transaction, during which new readings wait.</summary>
     public const int AtOnce = 8;
 
     private const long Length = 8 * 86_400;
@@ -20,17 +20,17 @@ internal static class HourBlock
     /// <summary>Where the block of a moment begins; both in seconds of Beijing time since 1970.</summary>
     public static long StartOf(long time) => time - (time - Month.OfLocal(time * 1000).StartLocal / 1000) % Length;
 
-    /// <summary>Where the next one begins.</summary>
+    /// <summary>Where the next block begins.</summary>
     public static long EndOf(long start) => StartOf(start + Length);
 
     /// <summary>A block that holds this moment or a later one begins after the time returned.</summary>
     public static long Reach(long from) => from - Length;
 
-    /// <summary>Rows, and those archived hours that have none; oldest first where the rows are.</summary>
+    /// <summary>Combines the rows with the archived hours that have no row; oldest first, provided that the rows are.</summary>
     public static List<StoredReading> Join(List<StoredReading> rows, List<StoredReading> archived) =>
         archived.Count == 0 ? rows : [.. (rows.Count == 0 ? archived : rows.UnionBy(archived, hour => (hour.Mn, hour.Time))).OrderBy(hour => hour.Time)];
 
-    /// <summary>A block that was read back and found equal, so that its rows may go.</summary>
+    /// <summary>Packs a block and verifies it by reading it back, so that its rows may be deleted.</summary>
     /// <param name="hours">At least one.</param>
     public static byte[] PackSurely(IReadOnlyList<StoredReading> hours)
     {
@@ -89,7 +89,7 @@ internal static class HourBlock
         // One wrong bit would change every later value of its track.
         if (!IsSound(block))
             throw new DamagedBlockException(mn, start);
-        // The check sum and the form.
+        // Skips the checksum and the format version.
         bits.Read(32);
         bits.Read(8);
         var (found, tracks, bodies, body) = (new List<StoredReading>(), new Tracks(), new List<BodyTracks>(), new ArrayBufferWriter<byte>());

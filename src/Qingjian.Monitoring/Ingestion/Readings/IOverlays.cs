@@ -2,7 +2,7 @@ using Qingjian.Judgement.Exceedance;
 
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-/// <summary>A stretch of an outlet's data of which an accepted mark says what it was.</summary>
+/// <summary>A stretch of an outlet's data that an accepted mark explains.</summary>
 /// <param name="OutletId">Outlet.</param>
 /// <param name="Name">Chinese name of the kind.</param>
 /// <param name="Note">Reason given.</param>
@@ -24,10 +24,10 @@ internal sealed record Overlay(
     string AcceptedBy
 );
 
-/// <summary>What the line asks of those who judge: which stretches are marked.</summary>
+/// <summary>Lets the ingestion ask the judging which stretches of data are marked.</summary>
 internal interface IOverlays
 {
-    /// <summary>Those in effect that touch a period.</summary>
+    /// <summary>Lists the overlays in effect that overlap a period.</summary>
     /// <param name="outletIds">Outlets; null for all of the caller's.</param>
     /// <param name="from">Beginning.</param>
     /// <param name="until">End, exclusive; null for no end.</param>

@@ -9,7 +9,7 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-/// <summary>Packs raw packets that are a day old, lets go what has been kept long enough and archives old hours, once an hour; one worker at a
+/// <summary>Once an hour, packs raw packets that are a day old, deletes data past its retention period and archives old hours. Only one worker does so at a
 /// time.</summary>
 internal sealed class KeepStores(
     IRawStore raw,
@@ -25,7 +25,7 @@ internal sealed class KeepStores(
     ILogger<KeepStores> log
 ) : BackgroundService
 {
-    // By then loggers have sent what they owed, and pages and jobs that look at all of them have moved on.
+    // After this time loggers have sent their backlog, and the pages and jobs that read all loggers have moved on to later hours.
     public static readonly TimeSpan ArchiveAfter = TimeSpan.FromDays(35);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)

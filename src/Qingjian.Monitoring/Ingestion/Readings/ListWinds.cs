@@ -13,15 +13,15 @@ internal static class ListWinds
     // Force 0 of GB/T 28591-2012: smoke rises straight up, whatever the vane says.
     private const decimal Calm = 0.2m;
 
-    /// <param name="Degrees">From north over east.</param>
+    /// <param name="Degrees">Clockwise from north.</param>
     /// <param name="Speed">In m/s; null when the logger does not report it.</param>
     internal sealed record Hour(DateTimeOffset At, decimal Degrees, decimal? Speed);
 
-    /// <param name="Hours">Those with a wind, the oldest first.</param>
+    /// <param name="Hours">The hours with wind, oldest first.</param>
     internal sealed record Station(string MonitorId, string Name, string EnterpriseName, IReadOnlyList<Hour> Hours);
 
     /// <param name="from">First hour.</param>
-    /// <param name="until">End of the last.</param>
+    /// <param name="until">End of the last hour.</param>
     /// <param name="stations">Loggers the caller may see.</param>
     /// <param name="readings">Their hours.</param>
     public static Outcome<List<Station>> Handle(DateTimeOffset from, DateTimeOffset until, VisibleStations stations, IReadings readings)

@@ -8,7 +8,7 @@ internal enum Merged
     /// <summary>Everything was there with the same values.</summary>
     Repeat,
 
-    /// <summary>The very packet was applied before: after a restart the work since the last cursor is done again.</summary>
+    /// <summary>The same packet was applied before: after a restart the work since the last cursor is done again.</summary>
     Replay,
 
     /// <summary>Further factors of the same period, as in a split packet.</summary>
@@ -83,14 +83,14 @@ internal static class MergeReading
         return new(outcome, added || moved || changed.Count > 0 ? Pack(cells) : null, Pack(earlier), changed);
     }
 
-    // The very packet was applied before, and brings nothing new. (The rest of a split packet comes under the number of a part that is
-    // there already, and brings factors that are not.)
+    // Whether the same packet was applied before and brings nothing new. (The rest of a split packet arrives under the number of a part that is already stored,
+    // but brings new factors.)
     private static bool IsReplay(List<Cell> cells, List<Cell> arriving) =>
         arriving.Count > 0
         && cells.Exists(known => known.Origin.Raw == arriving[0].Origin.Raw)
         && arriving.TrueForAll(cell => cells.Exists(known => known.Code == cell.Code && (cell.Values.Length == 0 || known.Overlaps(cell))));
 
-    // Reading the same packet better is no revision: the logger has changed nothing.
+    // Completes flags from a second reading of the same packet. This is no revision, because the logger has changed nothing.
     private static bool CompleteFlags(List<Cell> cells, List<Cell> arriving)
     {
         var any = false;

@@ -5,7 +5,7 @@ using Medium = Qingjian.Hj212.Medium;
 
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-/// <summary>Makes a reading of a packet: which period it speaks of, its factors under today's codes, flags and marks.</summary>
+/// <summary>Makes a reading from a packet: the period that it covers, and its factors with current codes, flags and marks.</summary>
 internal sealed class PackPacket(Rulings rulings, PlaceAnalyses analyses)
 {
     /// <summary>The code under which a logger of HJ 212-2025 reports the operating state of its production unit.</summary>
@@ -62,7 +62,7 @@ internal sealed class PackPacket(Rulings rulings, PlaceAnalyses analyses)
             state = Pack(packet, medium, sampled, time, time);
         if (!packer.IsEmpty)
             readings.Add(new IncomingReading(station.Mn, kind, time, packer.End(origin, late)));
-        // Kept among the few states of facilities too, so that judging finds it without reading everybody's realtime values.
+        // The operating state is also stored among the few facility states, so that judging finds it without reading every logger's realtime values.
         if (kind == PeriodKind.Realtime && state is not ([] or [(byte)'N']))
         {
             packer.Begin();
@@ -82,7 +82,7 @@ internal sealed class PackPacket(Rulings rulings, PlaceAnalyses analyses)
     /// <summary>Seconds of Beijing time since 1970.</summary>
     internal static long SecondsOf(DateTime local) => (local.Ticks - DateTime.UnixEpoch.Ticks) / TimeSpan.TicksPerSecond;
 
-    /// <summary>Hours of the factors that were sampled in another than the packet's; null when all belong to it.</summary>
+    /// <summary>The hours of the factors that were sampled in an hour other than the packet's; null when all belong to the packet's hour.</summary>
     private Dictionary<string, long>? SampledHours(in Packet packet, string mn, long time)
     {
         Dictionary<string, long>? found = null;
@@ -109,7 +109,7 @@ internal sealed class PackPacket(Rulings rulings, PlaceAnalyses analyses)
             _ => TimeSpan.FromHours(1),
         };
 
-    /// <param name="sampled">Hours of factors that belong to another than <paramref name="time"/>.</param>
+    /// <param name="sampled">The hours of the factors that belong to an hour other than <paramref name="time"/>.</param>
     /// <param name="hour">Only factors of this hour are taken.</param>
     /// <returns>The operating state that the packet reports; empty for none.</returns>
     private ReadOnlySpan<byte> Pack(in Packet packet, Medium medium, Dictionary<string, long>? sampled, long time, long hour)
@@ -150,7 +150,7 @@ internal sealed class PackPacket(Rulings rulings, PlaceAnalyses analyses)
         return state;
     }
 
-    // What a flag means is not stored: the law and the engineers say that when it is read.
+    // The meaning of a flag is not stored: it is looked up in the law and in the engineers' registrations when the flag is read.
     private void PackFlag(ReadOnlySpan<byte> flag, ProtocolVersion version)
     {
         var letter = flag.Length == 1 ? DataFlags.Capital((char)flag[0]) : default;
@@ -174,7 +174,7 @@ internal sealed class PackPacket(Rulings rulings, PlaceAnalyses analyses)
         return known.Code.Length > 0 ? BytesOf(known) : code;
     }
 
-    // Two factors have the same parameters, so the factor (PolId) stands before the item.
+    // Two factors can have the same parameters, so the factor (PolId) is prefixed to the item's code.
     private void PackOnSite(in Packet packet)
     {
         Span<byte> name = stackalloc byte[LongestOnSiteName];

@@ -36,7 +36,7 @@ internal static class PackedValue
     public static int Write(Span<byte> to, decimal? value, string? text) =>
         Write(to, Encoding.UTF8.GetBytes(text ?? value?.ToString(CultureInfo.InvariantCulture) ?? ""));
 
-    /// <summary>The number, or the text where it is none, or neither where the logger said "missing".</summary>
+    /// <summary>Returns the number, or the text where it is not a number, or neither where the logger reported "missing".</summary>
     public static (decimal? Number, string? Text) Read(ReadOnlySpan<byte> from, ref int at)
     {
         var raw = Varint.Read(from, ref at);
@@ -55,7 +55,7 @@ internal static class PackedValue
         return decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? (number, null) : (null, text);
     }
 
-    /// <summary>What <see cref="WriteText"/> wrote.</summary>
+    /// <summary>Reads a text that <see cref="WriteText"/> wrote.</summary>
     public static string ReadText(ReadOnlySpan<byte> from, ref int at)
     {
         var length = TextLength(Varint.Read(from, ref at));

@@ -10,7 +10,7 @@ internal enum PartMarks
     /// <summary>Not every flag is N: one byte for each factor stands before the values.</summary>
     Flags = 1,
 
-    /// <summary>Some factor bears a mark: one byte for each stands before the values.</summary>
+    /// <summary>Some factor has a mark: one byte for each factor precedes the values.</summary>
     FactorMarks = 2,
 
     /// <summary>补传: the data were older than two intervals when they came.</summary>
@@ -29,7 +29,8 @@ internal enum FactorMarks
     /// <summary>A code no table knows; kept under its own name.</summary>
     UnknownCode = 2,
 
-    /// <summary>Only the first letter of the flag was kept, and the whole was none of 2017. Written by data formats 1 and 2 only.</summary>
+    /// <summary>Only the first letter of the flag was stored, and the full flag was not one of the 2017 edition. Written by data formats 1 and 2
+    /// only.</summary>
     CutFlag = 4,
 
     /// <summary>Sent with a later hour than that of its sample, to which it belongs.</summary>
@@ -66,7 +67,7 @@ internal readonly record struct Part(Layout Layout, Origin Origin, PartMarks Mar
 /// <summary>One factor, unpacked. A flag that was not sent is read as N (ruling M7).</summary>
 internal sealed record Cell(string Code, char Flag, bool HasFlag, FactorMarks Marks, CellValue[] Values, Origin Origin, bool Late)
 {
-    /// <summary>The flag as sent, where it is no letter of 2017; else null.</summary>
+    /// <summary>The flag as sent, where it is not a letter of the 2017 edition; otherwise null.</summary>
     public string? FlagText { get; init; }
 
     /// <summary>Whether an earlier version may have lost a part of the flag: its further letters, or the edition of a letter whose meaning changed.</summary>
@@ -96,7 +97,7 @@ internal sealed record Cell(string Code, char Flag, bool HasFlag, FactorMarks Ma
         return true;
     }
 
-    /// <summary>Whether both speak of one field; if not they add to each other.</summary>
+    /// <summary>Whether both cells have a field in common; if not, they complement each other.</summary>
     public bool Overlaps(Cell other)
     {
         if (Values.Length == 0 || other.Values.Length == 0)

@@ -57,7 +57,7 @@ internal sealed class PartPacker
         valuesLength += PackedValue.Write(RoomFor(text), text);
     }
 
-    /// <summary>A flag that is no letter of 2017.</summary>
+    /// <summary>Sets a flag that is not a letter of the 2017 edition.</summary>
     public void Flag(ReadOnlySpan<byte> text)
     {
         KeyField(FlagTextField);

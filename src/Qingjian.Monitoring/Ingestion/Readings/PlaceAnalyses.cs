@@ -3,14 +3,14 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-/// <summary>Finds the hour of a water analysis: that in which its sample was taken, though the value comes with a later one (HJ 356-2019).
-/// A logger that carries the last value on to the next analysis sends the same sample for several hours: these follow one another as they were sent.
-/// Used by the one thread that fills readings.</summary>
+/// <summary>Finds the hour of a water analysis, which is the hour in which its sample was taken, although the value arrives with a later hour (HJ 356-2019). A
+/// logger that repeats the last value until the next analysis sends the same sample for several hours; these are placed one after another as they were sent.
+/// Used only by the thread that fills readings.</summary>
 internal sealed class PlaceAnalyses(IReadingStore store)
 {
     private const int Hour = 3600;
 
-    // A sampling time further back is a clock that was never set.
+    // A sampling time further back comes from a clock that was never set.
     private const int MaxHours = 24;
 
     // The last sample of each factor with the hour it was first sent for: it may not be stored yet.

@@ -3,7 +3,7 @@ using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-// Old hours go from rows into blocks, and one by one back where a packet speaks of them again.
+// Old hours move from rows into blocks, and back into rows one by one when a packet reports them again.
 internal sealed partial class PostgresReadingStore
 {
     internal const string BlockSchema = """
@@ -61,7 +61,7 @@ internal sealed partial class PostgresReadingStore
         using var turn = writing.Enter();
         if (writer is null)
             throw new StoreException("PostgreSQL: not connected", 0);
-        // No worker is then between reading a row and changing it.
+        // With these locks held, no worker is between reading a row and changing it.
         using var transaction = writer.Begin(TurnsOf(Lanes.All));
         var end = HourBlock.EndOf(start);
         using var take = writer.Command(
@@ -85,7 +85,7 @@ internal sealed partial class PostgresReadingStore
         return found.Count(row => !row.IsBlock);
     }
 
-    // Autovacuum cuts an emptied month down to nothing, but not its indexes. One that somebody reads is left for the next time.
+    // Autovacuum truncates an emptied month, but not its indexes. A month that is being read is left for the next run.
     private void ShrinkIndexes()
     {
         using var command = source.CreateCommand(
@@ -104,7 +104,7 @@ internal sealed partial class PostgresReadingStore
         command.ExecuteNonQuery();
     }
 
-    // Archived hours of which the batch speaks become rows again, and are then merged like any other.
+    // Archived hours that the batch reports become rows again, and are then merged like any other.
     private bool Revive(IReadOnlyList<IncomingReading> readings)
     {
         var wanted = readings

@@ -11,7 +11,7 @@ internal sealed partial class PostgresReadingStore
     public Func<int, IReadOnlyList<StoredReading>>? ReadTogether(IReadOnlyList<ReadingSpan> spans)
     {
         var (kind, lastOnly) = (spans[0].Kind, spans[0].LastOnly);
-        // Of the blocks only as many are read as it takes.
+        // The latest hour is read per logger, which reads only as many blocks as needed.
         if (lastOnly && kind == PeriodKind.Hour)
             return null;
         if (spans.Select(span => span.Mn).FirstOrDefault(mn => stations.Known(mn) is null) is { } unknown)
@@ -21,13 +21,14 @@ internal sealed partial class PostgresReadingStore
         return at => Unpack(found[at].OrderBy(row => row.Time), kind, spans[at].From, spans[at].Until);
     }
 
-    // For a short span the planner would rather take the index by time, which leads through most of the table where late and live rows lie mixed.
+    // For a short span the planner would prefer the time index, which scans most of the table where late and live rows are mixed.
     private IEnumerable<Found> OfSome(PeriodKind kind, long from, long until, int[] numbers) =>
         numbers.Length > 0 && (Int128)until - from <= ShortSpan
             ? Each(kind, numbers, Array.ConvertAll(numbers, _ => (from, until)), lastOnly: false).SelectMany(rows => rows)
             : Current(kind, from, until, "station = ANY($4)", numbers);
 
-    // By the place of the span. ORDER BY makes it one step into the primary key for each, and the outer bounds leave the other months out of the plan.
+    // Returns the rows by the index of their span. ORDER BY makes it one primary key lookup per span, and the outer bounds keep the other months out of the
+    // plan.
     private ILookup<int, Found> Each(PeriodKind kind, int[] numbers, (long From, long Until)[] spans, bool lastOnly)
     {
         const string blocks = """

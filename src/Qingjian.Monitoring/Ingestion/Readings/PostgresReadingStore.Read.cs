@@ -22,7 +22,7 @@ internal sealed partial class PostgresReadingStore
         return found;
     }
 
-    // Gives its connection back before anything is unpacked: a name that is new here is fetched over another one of the same pool.
+    // Releases its connection before anything is unpacked, because an unknown name is fetched over another connection of the same pool.
     private List<Found> Fetch(string sql, params object[] values)
     {
         using var connection = source.OpenConnection();
@@ -60,7 +60,7 @@ internal sealed partial class PostgresReadingStore
     public IReadOnlyList<StoredReading> Take(string mn, PeriodKind kind, long from, long until, int max, bool newestFirst)
     {
         var (way, limit) = (newestFirst ? -1 : 1, $"ORDER BY time {(newestFirst ? "DESC" : "ASC")} LIMIT {max}");
-        // Blocks are only named, and read as far as they are needed.
+        // Blocks are listed without their bytes, and read only as far as they are needed.
         var found = Current(kind, from, until, "station = $4", StationOf(mn), limit, "''::bytea").OrderBy(row => way * row.Time).ToLookup(row => row.IsBlock);
         var taken = Unpack(found[false], kind, from, until);
         foreach (var block in found[true])
@@ -103,7 +103,7 @@ internal sealed partial class PostgresReadingStore
     {
         using var connection = source.OpenConnection();
         var changes = Changes(connection, after, take);
-        // Whoever reads keeps his position, so he is given nothing that a fail-over could take back and number anew.
+        // Subscribers store their position, so they are given no change that a fail-over could roll back and renumber.
         if (cluster is not null && changes is [.., var last] && last.Position > Interlocked.Read(ref surePosition))
         {
             connection.Confirm();

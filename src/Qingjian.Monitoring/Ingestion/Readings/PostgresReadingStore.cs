@@ -6,9 +6,9 @@ using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-/// <summary>Readings in PostgreSQL: one table for each kind, partitioned by month of the data. A batch comes by binary COPY: the next periods of their
-/// loggers straight into the table, the others into a staging table, from which they are merged in the same transaction, cursor and changes with it. The
-/// workers of a cluster merge side by side, each in his lanes, and take turns only to number the changes and commit.</summary>
+/// <summary>Readings in PostgreSQL: one table for each kind, partitioned by month of the data. A batch is written by binary COPY: the newest periods of their
+/// loggers go straight into the table, the others into a staging table, from which they are merged in the same transaction as the cursor and the changes. The
+/// workers of a cluster merge in parallel, each in its own lanes, and take turns only to number the changes and commit.</summary>
 internal sealed partial class PostgresReadingStore : IReadingStore
 {
     private const string Schema = """
@@ -31,7 +31,8 @@ internal sealed partial class PostgresReadingStore : IReadingStore
 
     private const int MaxLayouts = 20_000;
 
-    // After a wrong guess that rows are new, so many batches ask first: a logger that repeats its past goes on doing so.
+    // After rows were wrongly assumed to be new, this many batches check for existing rows first, because a logger that resends old data tends to go on doing
+    // so.
     private const int WaryBatches = 50;
     private int wary;
 
@@ -47,8 +48,8 @@ internal sealed partial class PostgresReadingStore : IReadingStore
     private long surePosition,
         cursor;
 
-    /// <param name="source">To read by.</param>
-    /// <param name="cluster">The house, where other programs write it too.</param>
+    /// <param name="source">The servers to read from.</param>
+    /// <param name="cluster">The main database, where other programs write to this store too.</param>
     public PostgresReadingStore(PostgresServers source, MainDatabase? cluster = null)
     {
         (this.source, this.cluster) = (source, cluster);
@@ -92,7 +93,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
         return PlacesOf(lanes, connection);
     }
 
-    // A program that serves alone moves the one cursor, a worker those of his lanes: the further one counts.
+    // A standalone program moves the single cursor and a worker moves the cursors of its lanes; the one further ahead counts.
     private static LanePlaces PlacesOf(Lanes lanes, NpgsqlConnection connection)
     {
         using var command = connection.Command(
@@ -111,7 +112,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
 
     public void WriteAgain(IReadOnlyList<IncomingReading> readings, long now) => Store(readings, null, 0, now);
 
-    // Without places to move from, every cursor stays.
+    // Stores a batch. When no lane places are given, no cursor moves.
     private void Store(IReadOnlyList<IncomingReading> readings, LanePlaces? from, long cursor, long now)
     {
         using (writing.Enter())
@@ -159,7 +160,7 @@ internal sealed partial class PostgresReadingStore : IReadingStore
 
     private string[] TurnsOf(Lanes lanes) => [.. lanes.Numbers.Select(lane => $"{writer!.Turn}.{lane}")];
 
-    /// <returns>What all lanes have done then.</returns>
+    /// <returns>The chunk that all lanes have then reached.</returns>
     private long MoveLanes(Lanes lanes, long chunk)
     {
         writer!.Run(
@@ -216,11 +217,12 @@ internal sealed partial class PostgresReadingStore : IReadingStore
         copy.Complete();
     }
 
-    // What differs from the row now there was there before, or came twice in the batch. What is equal was inserted, or is done again after a crash.
+    // Merges the staged readings that differ from the stored row: the row existed before, or the reading came twice in the batch. An equal reading was just
+    // inserted, or is being repeated after a crash.
     private Dictionary<int, MergeResult> MergeRest(IReadOnlyList<IncomingReading> readings)
     {
         var rest = new List<(int N, int Revision, byte[] Parts)>();
-        // LIMIT makes it one step into the index for each: for a plain join of a large batch the planner reads every month through.
+        // LIMIT makes it one index lookup per row: for a plain join of a large batch the planner scans every month.
         using (
             var find = writer!.Command(
                 """
@@ -344,8 +346,8 @@ internal sealed partial class PostgresReadingStore : IReadingStore
             {
                 ($"DELETE FROM monitoring.reading_revision WHERE kind = {(int)kind} AND time < $1", month),
                 ("DELETE FROM monitoring.reading_block WHERE time < $1", kind == PeriodKind.Hour ? month : long.MinValue),
-                // By position, which has the index: the changes of a week are not read through to find those of an hour.
-                // What a wild clock dated ahead is no bound.
+                // Deletes by position, which is indexed, so that a week of changes is not scanned to find those of an hour. A change that a wrong clock dated
+                // ahead is not used as the bound.
                 (
                     """
                     DELETE FROM monitoring.reading_change WHERE told < $1 AND position BETWEEN 0 AND coalesce(

@@ -40,7 +40,7 @@ internal static class QueryReadings
     internal sealed record OutletSeries(string OutletId, string EnterpriseId, string Enterprise, string Outlet, Series Series);
 
     /// <summary>An accepted mark of the enterprise over a stretch of time.</summary>
-    /// <param name="Codes">Factors it speaks of; empty means all.</param>
+    /// <param name="Codes">The factors that it applies to; empty means all.</param>
     /// <param name="Excludes">Whether the data under it do not count.</param>
     internal sealed record SeriesMark(
         DateTimeOffset From,
@@ -264,7 +264,7 @@ internal static class QueryReadings
             columns.Add(new($"{name}标记", row => row.Find(code)?.FlagName ?? "缺数", 10));
         }
         columns.Add(new("到达时间", row => row.Factors[0].ReceivedAt, 20));
-        // By these three the table can be imported again.
+        // These three columns allow the table to be imported again.
         var outlet = string.Join('、', source.Outlets.Select(each => each.Code).Distinct());
         columns.AddRange(
             new("企业名称", _ => source.EnterpriseName, 30),
@@ -334,7 +334,7 @@ internal static class QueryReadings
         if (query.Codes is { Length: > 0 } codes)
             return [.. codes.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Distinct().Take(MaxCodes)];
         var seen = rows.SelectMany(row => row.Factors).Select(factor => factor.Code).Distinct();
-        // In the order of the outlet's page, then what else came.
+        // The factors in the order of the outlet's page, then any others that were reported.
         return [.. (duties?.Factors.Select(factor => factor.Code) ?? []).Concat(seen).Distinct().Take(MaxCodes)];
     }
 

@@ -2,8 +2,9 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-/// <summary>Readings for a loop over many outlets that knows what it will ask for. The first question about a span fetches those after it with the same
-/// query; a span that was not announced is read by itself. For one thread and one loop, since what was fetched does not follow later packets.</summary>
+/// <summary>Prefetches readings for a loop over many outlets that announces the spans it will read. The first read of a span fetches the following spans with
+/// the same query; a span that was not announced is read singly. For one thread and one loop only, since fetched readings do not reflect later
+/// packets.</summary>
 internal sealed class ReadAhead
 {
     // Bounds the memory of one query.
@@ -37,7 +38,7 @@ internal sealed class ReadAhead
 
     private IReadOnlyList<StoredReading>? Announced(ReadingSpan span)
     {
-        // Taken out, so that a logger of several outlets does not have its whole group fetched again.
+        // The span is removed, so that a logger of several outlets does not have its whole group fetched again.
         if (!places.Remove(span, out var known))
             return null;
         if (!fetched.TryGetValue((span.Kind, span.LastOnly), out var last) || last.Group != known.Group)

@@ -6,8 +6,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-/// <summary>Readings of an outlet or of a single monitor. An outlet's series is continued over replaced loggers; where two speak for one
-/// factor at once the one of record counts.</summary>
+/// <summary>Readings of an outlet or of a single monitor. An outlet's series continues across replaced loggers; where two loggers report one factor at once,
+/// the logger of record counts.</summary>
 internal sealed class ReadSource(VisibleStations stations, IReadings readings, ImportedReadings imported, ISources sources)
 {
     /// <param name="Stations">Empty for an outlet whose values are all imported.</param>
@@ -29,7 +29,7 @@ internal sealed class ReadSource(VisibleStations stations, IReadings readings, I
             : TimeSpan.FromMinutes(10);
     }
 
-    /// <summary>The same as <see cref="Find"/>, or an outlet without a logger.</summary>
+    /// <summary>Like <see cref="Find"/>, but also finds an outlet without a logger.</summary>
     public async Task<Source?> FindAny(string? outlet, string? monitor, CancellationToken ct) =>
         Find(outlet, monitor)
         ?? (
@@ -69,7 +69,7 @@ internal sealed class ReadSource(VisibleStations stations, IReadings readings, I
         return [.. all.Values.Where(reading => reading.Factors.Count > 0).OrderBy(reading => reading.Time.UtcTicks)];
     }
 
-    /// <summary>The same with what was imported for times and factors of which no logger spoke.</summary>
+    /// <summary>Reads the loggers' readings and adds imported values for the times and factors that no logger reported.</summary>
     public async Task<List<Reading>> ReadWithPast(Source source, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
         var own = Read(source, kind, from, until);
@@ -84,7 +84,7 @@ internal sealed class ReadSource(VisibleStations stations, IReadings readings, I
         return [.. all.Values];
     }
 
-    // Most loggers speak for one outlet with all their factors: then no factor has to be asked for its outlet.
+    // Most loggers report all their factors for one outlet; the outlet of each factor then need not be looked up.
     private static IEnumerable<Reading> Mine(IReadOnlyList<Reading> sent, Station station, string? outlet)
     {
         foreach (var reading in sent)

@@ -9,6 +9,6 @@ public sealed class ReadingOptions
     /// <summary>Minute and five-minute values.</summary>
     public TimeSpan KeepMinutes { get; set; } = TimeSpan.FromDays(3 * 366);
 
-    /// <summary>The list of changes; listeners must have read them by then.</summary>
+    /// <summary>How long the list of changes is kept; subscribers must have read the changes by then.</summary>
     public TimeSpan KeepChanges { get; set; } = TimeSpan.FromDays(7);
 }

@@ -11,7 +11,8 @@ internal sealed class RecoverFlags(IRawStore raw, IReadingStore store, ProtocolR
 {
     private const int MaxPartsNearby = 2_000;
 
-    /// <summary>The cells whose flags were incomplete, with the whole flag. One whose packet is gone, or no longer opens, comes back still cut.</summary>
+    /// <summary>Returns the cells whose flags were incomplete, with the whole flag. A cell whose packet is gone or can no longer be read is returned with its
+    /// flag still truncated.</summary>
     public IEnumerable<Cell> Of(Station station, StoredReading reading)
     {
         foreach (var ofPacket in reading.Cells().Where(cell => cell.FlagIsIncomplete).GroupBy(cell => cell.Origin))

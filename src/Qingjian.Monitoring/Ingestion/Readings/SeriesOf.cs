@@ -16,7 +16,7 @@ internal enum GapKind
     /// <summary>停运.</summary>
     Stopped,
 
-    /// <summary>接入前: no logger had been heard yet.</summary>
+    /// <summary>接入前: no logger had reported yet.</summary>
     Before,
 }
 
@@ -61,7 +61,7 @@ internal enum SeriesValue
     Total,
 }
 
-/// <summary>Makes the points and gaps of one factor out of readings that pass in order of time; it keeps none of them.</summary>
+/// <summary>Builds the points and gaps of one factor from readings that are added in order of time; it does not retain the readings.</summary>
 /// <param name="step">How often a value is due.</param>
 /// <param name="until">Exclusive.</param>
 /// <param name="max">Most points wanted; more are put together in equal buckets.</param>
@@ -86,7 +86,7 @@ internal sealed class SeriesOf(SeriesValue which, TimeSpan step, DateTimeOffset 
         single.Add(point);
     }
 
-    /// <param name="connected">When the source began to be heard.</param>
+    /// <param name="connected">When the source began to report.</param>
     /// <param name="dueBefore">Nothing is due after it.</param>
     public (IReadOnlyList<SeriesPoint> Points, IReadOnlyList<SeriesGap> Gaps, int BucketSeconds) End(DateTimeOffset connected, DateTimeOffset dueBefore)
     {
@@ -148,7 +148,7 @@ internal sealed class SeriesOf(SeriesValue which, TimeSpan step, DateTimeOffset 
         );
     }
 
-    // By loops: a year of hours has thousands of buckets.
+    // Uses plain loops, because a year of hours has thousands of buckets.
     private static SeriesPoint Bucket(ReadOnlySpan<SeriesPoint> points, DateTimeOffset at)
     {
         var (valid, late, revised, suspect) = (false, false, false, false);
@@ -171,7 +171,7 @@ internal sealed class SeriesOf(SeriesValue which, TimeSpan step, DateTimeOffset 
             : new(at, decimal.Round(sum / shown, 4), low, high, flag, points.Length, valid, late, revised, suspect, name);
     }
 
-    // A stretch may begin in the middle of a period, which then belongs to what lies before it.
+    // A stretch may begin in the middle of a period; that period then belongs to the time before the stretch.
     private static DateTimeOffset FirstDue(DateTimeOffset from, TimeSpan step)
     {
         var midnight = from - from.TimeOfDay;
@@ -190,7 +190,7 @@ internal sealed class SeriesOf(SeriesValue which, TimeSpan step, DateTimeOffset 
         expected = point.At + step;
     }
 
-    // A beat that comes a little late is no gap.
+    // A value that comes a little late is not a gap.
     private void Miss(List<SeriesGap> into, DateTimeOffset due, DateTimeOffset came)
     {
         if (came - due > half)

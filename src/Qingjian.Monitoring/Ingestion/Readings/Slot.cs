@@ -2,8 +2,8 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-/// <summary>Readings lie on disk by kind, then by slot of time, then by station: what arrives together lies together, and one station's
-/// series is found by one step for each slot.</summary>
+/// <summary>Readings are stored on disk by kind, then by time slot, then by station. Readings that arrive together are stored together, and one station's
+/// series takes one index lookup per slot.</summary>
 internal static class Slot
 {
     /// <summary>Length in seconds.</summary>

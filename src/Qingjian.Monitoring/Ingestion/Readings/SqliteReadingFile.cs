@@ -27,8 +27,8 @@ internal sealed class SqliteReadingFile : IDisposable
         CREATE TABLE IF NOT EXISTS progress (one INTEGER PRIMARY KEY CHECK (one = 1), chunk INTEGER NOT NULL, position INTEGER NOT NULL);
         """;
 
-    // On which days a station spoke at all: who looks for its last word steps from day to day, not from slot to slot. Only a new file gets it,
-    // so where it stands it is complete; files without it are read as before.
+    // The days on which a station reported at all, so that a search for its latest reading steps from day to day, not from slot to slot. Only a new file gets
+    // this table, so it is complete where it exists; files without it are read slot by slot.
     private const string Heard = """
         CREATE TABLE IF NOT EXISTS heard (
             kind INTEGER NOT NULL, station INTEGER NOT NULL, day INTEGER NOT NULL, PRIMARY KEY (kind, station, day)) WITHOUT ROWID;
@@ -49,7 +49,7 @@ internal sealed class SqliteReadingFile : IDisposable
         progress;
     private readonly SqliteStatement? insertHeard;
 
-    // The day last noted of each series, which spares the table nearly every row.
+    // The day last recorded for each series, which avoids nearly all inserts into the table.
     private readonly Dictionary<(PeriodKind, int), long> heard = [];
     private readonly Dictionary<string, int> stations = new(StringComparer.Ordinal);
     private readonly Dictionary<Layout, int> layoutNumbers = [];
@@ -83,7 +83,7 @@ internal sealed class SqliteReadingFile : IDisposable
         wal = new WalKeeper(file);
     }
 
-    /// <summary>Whether a file knows the days on which each station spoke.</summary>
+    /// <summary>Whether a file records the days on which each station reported.</summary>
     public static bool HasHeard(SqliteFile file) => file.Scalar("SELECT count(*) FROM sqlite_master WHERE name = 'heard'") == 1;
 
     public void Begin() => file.Run("BEGIN IMMEDIATE");
@@ -195,7 +195,7 @@ internal sealed class SqliteReadingFile : IDisposable
         heard[(kind, station)] = day;
     }
 
-    // A stretch within one block.
+    // Reads the archived hours of a stretch that is within one block.
     private List<StoredReading> Archived(int station, long from, long until)
     {
         try
@@ -214,9 +214,9 @@ internal sealed class SqliteReadingFile : IDisposable
         }
     }
 
-    /// <summary>Moves the hours of a few stations, from one on, into their blocks of one start.</summary>
+    /// <summary>Moves the hours of a few stations, beginning with the given station number, into their blocks with the given start.</summary>
     /// <param name="except">Further conditions on the rows, each beginning with AND.</param>
-    /// <returns>How many rows they were.</returns>
+    /// <returns>The number of rows moved.</returns>
     public int Archive(long start, int first, string except)
     {
         var (end, rows) = (HourBlock.EndOf(start), new List<StoredReading>());
@@ -245,7 +245,7 @@ internal sealed class SqliteReadingFile : IDisposable
 
     public void Delete(string table, string condition) => file.Run($"DELETE FROM {table} WHERE {condition}");
 
-    /// <summary>Gives free pages back to the disk: more than one step of tidying frees.</summary>
+    /// <summary>Returns free pages to the disk, up to more pages than one clean-up step frees.</summary>
     public void Shrink() => file.Run("PRAGMA incremental_vacuum(500)");
 
     public void Dispose()

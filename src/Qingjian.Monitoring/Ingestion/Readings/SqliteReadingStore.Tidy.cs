@@ -3,7 +3,7 @@ using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-// Archiving and retention. A reader looks for the next few rows; the writer is held only to change those.
+// Archiving and retention. A reader finds the next few rows, and the write lock is held only to change them.
 internal sealed partial class SqliteReadingStore
 {
     private const int RowsAtOnce = 2000;
@@ -47,7 +47,8 @@ internal sealed partial class SqliteReadingStore
             Step(month, file => file.Delete(table, $"({key}) IN (SELECT {key} FROM {table} WHERE {past} LIMIT {max})"));
     }
 
-    // By position, which has the index: the changes of a week are not read through to find those of an hour. What a wild clock dated ahead is no bound.
+    // Deletes by position, which is indexed, so that a week of changes is not scanned to find those of an hour. A change that a wrong clock dated ahead is not
+    // used as the bound.
     private void DropChanges(Month month, long before)
     {
         var next = $"SELECT position, told FROM change WHERE told <= {before + 86_400_000} ORDER BY position LIMIT 1";

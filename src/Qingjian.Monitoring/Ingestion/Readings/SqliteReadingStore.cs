@@ -123,7 +123,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
         }
     }
 
-    // Closing takes back what is left of the transaction, and forgets the numbers that it gave to stations and layouts.
+    // Closing the file rolls back the rest of the transaction and discards the numbers that it assigned to stations and layouts.
     private void Abandon(Month month)
     {
         if (open.Remove(month, out var file))
@@ -190,7 +190,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
         IEnumerable<T> InOrder<T>(IEnumerable<T> oldestFirst) => newestFirst ? oldestFirst.Reverse() : oldestFirst;
     }
 
-    // The slots of a month that are worth a look, oldest first.
+    // The slot ranges of a month that may hold readings of the logger, oldest first.
     private List<(long Low, long High)> SpokenIn(Month month, string mn, PeriodKind kind, long from, long until)
     {
         using var lease = files.Rent(month);
@@ -254,7 +254,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
                 .Reverse()
                 .Select(start => Archived(lease.File, known, [start], station, from, until).LastOrDefault())
                 .FirstOrDefault(hour => hour is not null);
-            // Only a row of the same hour or a later one comes before it.
+            // Only a row of the same hour or a later one takes precedence over the archived hour.
             from = archived?.Time ?? from;
             var first = Math.Max(Slot.Of(kind, from), Slot.Of(kind, month.StartLocal / 1000));
             var last = Math.Min(Slot.Of(kind, until - 1), Slot.Of(kind, month.Next.StartLocal / 1000 - 1));
@@ -297,7 +297,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
             yield return start;
     }
 
-    // Of one station, or of all.
+    // Reads the archived hours of one station, or of all.
     private static List<StoredReading> Archived(SqliteFile file, Names known, IEnumerable<long> starts, int? station, long from, long until)
     {
         var found = new List<StoredReading>();
@@ -313,7 +313,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
         return found;
     }
 
-    // The slots to look at, newest day first: those of days on which the station spoke, or all where the file does not know.
+    // The slots to search, newest day first: those of the days on which the station reported, or all slots where the file does not record these days.
     private static List<(long Low, long High)> Spoken(SqliteFile file, Names known, PeriodKind kind, int station, long first, long last)
     {
         if (!known.Heard)
@@ -394,7 +394,7 @@ internal sealed partial class SqliteReadingStore : IReadingStore
 
     public long BytesOnDisk() => files.BytesOnDisk();
 
-    // A stretch of a few months knows its files by name; only for years the folder is read. A month without a file has no lease.
+    // For a stretch of a few months the file names are calculated; the folder is listed only for longer stretches. A month without a file has no lease.
     private List<Month> MonthsOf(long from, long until)
     {
         if (until - from > FewMonths)

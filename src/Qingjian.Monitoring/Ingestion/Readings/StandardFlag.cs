@@ -44,7 +44,7 @@ internal enum StandardFlag
 
 internal static class StandardFlags
 {
-    /// <summary>Where it stands in <c>law/data-flags</c>.</summary>
+    /// <summary>The edition and flag under which it is listed in <c>law/data-flags</c>.</summary>
     public static (string Edition, string Flag) InStandard(this StandardFlag flag) =>
         flag switch
         {

@@ -4,7 +4,7 @@ using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-/// <summary>Answers other rooms' questions from the store.</summary>
+/// <summary>Answers other modules' queries from the store.</summary>
 internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arrivals, FlagMeanings meanings) : IReadings
 {
     public IReadOnlyList<Reading> Of(string mn, PeriodKind kind, DateTimeOffset from, DateTimeOffset until) =>
@@ -35,7 +35,7 @@ internal sealed class StoredReadings(IReadingStore store, ArrivedReadings arriva
     /// <summary>For a loop that will ask for these spans, in this order.</summary>
     public ReadAhead Ahead(IEnumerable<ReadingSpan> spans) => new(store, Packed, spans);
 
-    // Many ask only which periods came.
+    // Leaves the factors packed, because many callers only ask which periods arrived.
     private Reading Packed(StoredReading stored) =>
         new(stored.Mn, stored.Kind, Beijing.FromLocalSeconds(stored.Time), stored.Revision, new PackedFactors(stored, this));
 

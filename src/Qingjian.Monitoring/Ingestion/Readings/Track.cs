@@ -7,8 +7,8 @@ using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Monitoring.Ingestion.Readings;
 
-/// <summary>One whole number from hour to hour, as its step from the one before. A step takes as many bits as the last ones did; zeros before a one say
-/// how many more it needs. A number that stays takes one bit.</summary>
+/// <summary>Encodes one integer from hour to hour as its difference from the previous value. A difference takes as many bits as the recent ones did; zeros
+/// before a one say how many more it needs. An unchanged number takes one bit.</summary>
 internal struct Track
 {
     private long last;
@@ -22,7 +22,7 @@ internal struct Track
         var (step, width) = (Varint.ZigZag(value - last), usual >> 2);
         var bits = 64 - BitOperations.LeadingZeroCount(step);
         to.Unary(Math.Max(0, bits - width));
-        // Where the length is told, the top bit is known.
+        // Where the length is written out, the top bit is implied.
         to.Write(step, Math.Max(width, bits - 1));
         (last, usual) = (value, usual + bits - width);
     }
@@ -37,7 +37,7 @@ internal struct Track
         return last += Signed(step);
     }
 
-    /// <summary>The way back from <see cref="Varint.ZigZag"/>.</summary>
+    /// <summary>The inverse of <see cref="Varint.ZigZag"/>.</summary>
     public static long Signed(ulong zigzag) => (long)(zigzag >> 1) ^ -(long)(zigzag & 1);
 }
 
@@ -75,7 +75,7 @@ internal sealed class BitWriter
         Write(1, 1);
     }
 
-    /// <summary>With eight bytes to spare, so that a reader can always take a whole word.</summary>
+    /// <summary>Returns the bytes with eight bytes of padding, so that a reader can always take a whole word.</summary>
     public byte[] End()
     {
         Write(0, 63);

@@ -3,10 +3,10 @@ using Microsoft.Extensions.Hosting;
 
 namespace Qingjian.Monitoring.Ingestion.Storage;
 
-/// <summary>Work that keeps a program in step with the others of its cluster: done again and again, sooner when woken, whatever went wrong before.</summary>
-/// <param name="wanted">Whether this program has it to do.</param>
-/// <param name="every">Longest rest.</param>
-/// <param name="log">Told the first of the faults in a row.</param>
+/// <summary>Work that keeps a program in step with the others of its cluster. It runs repeatedly, sooner when woken, and continues after any failure.</summary>
+/// <param name="wanted">Whether this program runs the loop.</param>
+/// <param name="every">The longest pause between two steps.</param>
+/// <param name="log">Gets a warning for the first of consecutive failures.</param>
 internal abstract class ClusterLoop(bool wanted, TimeSpan every, ILogger log) : BackgroundService
 {
     /// <summary>The clock of the database in Unix milliseconds: the one that all programs have in common.</summary>

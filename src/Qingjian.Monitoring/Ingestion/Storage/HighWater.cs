@@ -2,9 +2,9 @@ using System.Runtime.InteropServices;
 
 namespace Qingjian.Monitoring.Ingestion.Storage;
 
-/// <summary>The latest time that one writer has met of each series, and the longest gap before it, which a logger fills after a cut line while its live
-/// packets go on. What lies beyond the one or within the other is almost surely not stored, so it is written without asking first.
-/// It is a guess: the primary key refuses a wrong one, and the batch is then written again with asking. For one thread.</summary>
+/// <summary>Tracks the latest time that one writer has seen of each series, and the longest gap before it, which a logger fills after a lost connection while
+/// its live packets go on. A time after the latest or inside the gap is almost surely not stored, so it is written without a check. This is a guess: the
+/// primary key refuses a wrong one, and the batch is then written again with the check. For one thread only.</summary>
 internal sealed class HighWater<TSeries>
     where TSeries : notnull
 {
@@ -18,7 +18,7 @@ internal sealed class HighWater<TSeries>
             marks = (time, time, time, time);
         else if (time > marks.Latest)
         {
-            // An old gap that nobody fills gives way in the end: it counts for less the further it lies back.
+            // An old gap that is never filled is replaced in the end: it counts for less the further back it is.
             if (time - marks.Latest > marks.GapUntil - marks.GapFrom - (marks.Latest - marks.GapUntil))
                 (marks.GapFrom, marks.GapUntil) = (marks.Latest, time);
             marks.Latest = time;

@@ -3,8 +3,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Monitoring.Ingestion.Storage;
 
-/// <summary>What each program holds in memory and any may change: read again when another tells of a change, and once a minute, for he may have ended
-/// between his commit and the telling.</summary>
+/// <summary>Data that every program caches and any program may change. It is reloaded when another program announces a change, and once a minute, because that
+/// program may have stopped between its commit and the announcement.</summary>
 internal abstract class KeptInStep(string topic, Node node, ClusterNotifications news, ILogger log) : ClusterLoop(node.Clustered, TimeSpan.FromMinutes(1), log)
 {
     private readonly SemaphoreSlim reading = new(1);
@@ -12,7 +12,7 @@ internal abstract class KeptInStep(string topic, Node node, ClusterNotifications
 
     protected abstract Task Read(CancellationToken ct);
 
-    /// <summary>Reads it now; never twice at once, or the older answer could be the last.</summary>
+    /// <summary>Reloads the data now. Two reloads never run at once, or the older result could be applied last.</summary>
     public async Task Renew(CancellationToken ct)
     {
         await reading.WaitAsync(ct);
@@ -26,7 +26,7 @@ internal abstract class KeptInStep(string topic, Node node, ClusterNotifications
         }
     }
 
-    /// <summary>After a change was committed: it holds here at once, and in the other programs in a moment.</summary>
+    /// <summary>Called after a change was committed: the change applies here at once, and in the other programs shortly afterwards.</summary>
     public Task Changed(CancellationToken ct)
     {
         news.Notify(topic);
@@ -38,7 +38,7 @@ internal abstract class KeptInStep(string topic, Node node, ClusterNotifications
     public override async Task StartAsync(CancellationToken ct)
     {
         news.On(topic, _ => Wake());
-        // A program of a cluster may have waited for its name since it read this, and its gateway opens next.
+        // A program of a cluster may have waited for its name since it loaded the data, and its gateway opens next.
         if (clustered && this is IStartsEarly)
             await Renew(ct);
         await base.StartAsync(ct);

@@ -1,7 +1,7 @@
 namespace Qingjian.Monitoring.Ingestion.Storage;
 
-/// <summary>Some of the lanes into which the work on arriving data is cut. A lane has one worker at a time and positions of its own, so what lies in it keeps
-/// its order. Their number and the hash are part of what is stored.</summary>
+/// <summary>A set of the lanes into which the work on arriving data is divided. A lane has one worker at a time and its own positions, so its items keep their
+/// order. The number of lanes and the hash are part of the stored format.</summary>
 /// <param name="Bits">One for each lane, the lowest for lane 0.</param>
 internal readonly record struct Lanes(int Bits)
 {
@@ -11,7 +11,7 @@ internal readonly record struct Lanes(int Bits)
 
     public bool IsEmpty => Bits == 0;
 
-    /// <summary>Their numbers, rising.</summary>
+    /// <summary>The lane numbers in ascending order.</summary>
     public IEnumerable<int> Numbers => Enumerable.Range(0, Count).Where(Has);
 
     public static Lanes From(IEnumerable<int> numbers) => new(numbers.Aggregate(0, (bits, lane) => bits | (1 << lane)));
@@ -46,16 +46,16 @@ internal sealed class LanePlaces
 
     public Lanes Lanes { get; }
 
-    /// <summary>What all of them have done.</summary>
+    /// <summary>The last number that all the lanes have processed.</summary>
     public long Least { get; }
 
-    /// <summary>Whether the key lies in one of these lanes, and that has not done the number yet.</summary>
+    /// <summary>Whether the key belongs to one of these lanes and that lane has not processed the number yet.</summary>
     public bool Lack(string key, long number) => places[Lanes.Of(key)] < number;
 
-    /// <summary>Those that have not done the number yet.</summary>
+    /// <summary>The lanes that have not processed the number yet.</summary>
     public Lanes Behind(long number) => Lanes.From(Lanes.Numbers.Where(lane => places[lane] < number));
 
-    /// <summary>The same when all up to the number is done.</summary>
+    /// <summary>The positions after everything up to the number has been processed.</summary>
     public LanePlaces Past(long number) => new(Lanes, lane => Math.Max(places[lane], number));
 
     public bool SameAs(LanePlaces other) => places.AsSpan().SequenceEqual(other.places);

@@ -8,7 +8,7 @@ internal static class ManyRows
         ValuesOfPostgres = 800;
 
     /// <summary>Writes the rows with few statements. Call it inside a transaction, or each waits for the disk.</summary>
-    /// <param name="db">The house.</param>
+    /// <param name="db">The installation.</param>
     /// <param name="into">Table and columns.</param>
     /// <param name="rows">All of the same length, each key once.</param>
     /// <param name="onConflict">What follows <c>ON CONFLICT</c>.</param>

@@ -8,7 +8,8 @@ internal static class PostgresCommit
 {
     /// <summary>Returns when the transaction, and all that it saw, is as safe as the server makes a commit.</summary>
     /// <param name="transaction">Open.</param>
-    /// <param name="wrote">Whether it is sure to have changed a row. One that changed nothing would wait for nobody, so it is given a line in the log.</param>
+    /// <param name="wrote">Whether the transaction is sure to have changed a row. One that changed nothing would not wait for the standbys, so a message is
+    /// written to the server's write-ahead log.</param>
     /// <exception cref="StoreException">The server stopped waiting for its standbys.</exception>
     public static void CommitSurely(this NpgsqlTransaction transaction, bool wrote)
     {
@@ -29,7 +30,7 @@ internal static class PostgresCommit
         if (warning is not null)
             throw new StoreException($"PostgreSQL: {warning}", 0);
 
-        // Its words are in the language of the server, and a commit that went well has no warning.
+        // Only the severity is checked: the text is in the server's language, and a successful commit has no warning.
         void Hear(object sender, NpgsqlNoticeEventArgs said)
         {
             if (said.Notice.InvariantSeverity == "WARNING")

@@ -4,9 +4,10 @@ using Npgsql;
 
 namespace Qingjian.Monitoring.Ingestion.Storage;
 
-/// <summary>A table that numbers names, so that rows hold the number. Numbers are given under the turn of the store and never change. Only those are
-/// remembered that will outlive a fail-over; one that another program gave is fetched when it is met. As a list it holds the lowest number at 0.</summary>
-/// <param name="source">To read by.</param>
+/// <summary>A table that numbers names, so that rows hold the number. Numbers are assigned under the store's lock and never change. Only numbers that will
+/// outlive a fail-over are cached; a number that another program assigned is fetched when it is met. As a list the table holds the lowest number at
+/// 0.</summary>
+/// <param name="source">The servers to read from.</param>
 /// <param name="table">With the columns <c>no</c> and <paramref name="column"/>.</param>
 /// <param name="column">Holds the names.</param>
 /// <param name="first">The lowest number.</param>
@@ -31,10 +32,10 @@ internal sealed class PostgresNames<T>(PostgresServers source, string table, str
         }
     }
 
-    /// <summary>The number as far as it is remembered.</summary>
+    /// <summary>The number of a name if it is cached.</summary>
     public int? Known(T name) => numbers.TryGetValue(name, out var number) ? number : null;
 
-    /// <summary>The number, whoever gave it; null when nobody did.</summary>
+    /// <summary>The number of a name, whichever program assigned it; null when it has none.</summary>
     public int? Find(T name)
     {
         if (!numbers.ContainsKey(name))
@@ -42,11 +43,11 @@ internal sealed class PostgresNames<T>(PostgresServers source, string table, str
         return Known(name);
     }
 
-    /// <summary>The numbers of those names that have one, whoever gave it.</summary>
+    /// <summary>The numbers of those names that have one, whichever program assigned it.</summary>
     public int[] Find(IReadOnlySet<T> names) => [.. Fetch().Index().Where(each => names.Contains(each.Item)).Select(each => each.Index + first)];
 
-    /// <summary>Numbers those that have no number yet, in a transaction of its own. All are <see cref="Known"/> afterwards.</summary>
-    /// <param name="writer">Of the store, outside a transaction.</param>
+    /// <summary>Numbers the names that have no number yet, in a transaction of its own. Afterwards <see cref="Known"/> finds them all.</summary>
+    /// <param name="writer">The store's writer, outside a transaction.</param>
     /// <param name="names">As the column holds them, each once.</param>
     public void Enter(PostgresWriter writer, Array names)
     {
@@ -65,7 +66,7 @@ internal sealed class PostgresNames<T>(PostgresServers source, string table, str
         Learn(more);
     }
 
-    /// <summary>The server may be another one now.</summary>
+    /// <summary>Clears the cache, because the server may be a different one now.</summary>
     public void Forget()
     {
         lock (learning)

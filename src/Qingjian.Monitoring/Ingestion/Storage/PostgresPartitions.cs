@@ -2,7 +2,7 @@ using Npgsql;
 
 namespace Qingjian.Monitoring.Ingestion.Storage;
 
-/// <summary>Lets months go: a partition is dropped as a whole, which costs nothing however many rows it has.</summary>
+/// <summary>Deletes old months: a partition is dropped as a whole, which costs nothing however many rows it has.</summary>
 internal static class PostgresPartitions
 {
     /// <summary>Drops the monthly partitions that ended before a moment; a month that is only partly past stays.</summary>
@@ -28,7 +28,7 @@ internal static class PostgresPartitions
         using var connection = source.OpenConnection();
         foreach (var name in past)
         {
-            // Whoever wants the table waits behind a drop that waits itself, as for a backup. It is tried again in an hour.
+            // A drop that waits, for example for a backup, blocks everybody else who needs the table. So it times out and is tried again in an hour.
             using var transaction = connection.BeginTransaction();
             using var drop = new NpgsqlCommand($"SET LOCAL lock_timeout = '200ms'; DROP TABLE IF EXISTS monitoring.{name}", connection);
             drop.ExecuteNonQuery();
@@ -37,7 +37,7 @@ internal static class PostgresPartitions
         return past;
     }
 
-    // raw_chunk_2026_07
+    // Reads the month from a partition name such as raw_chunk_2026_07.
     private static Month? MonthOf(string name) =>
         name.Length > 8
         && int.TryParse(name.AsSpan(name.Length - 7, 4), NumberStyles.None, CultureInfo.InvariantCulture, out var year)

@@ -3,8 +3,8 @@ using Npgsql;
 
 namespace Qingjian.Monitoring.Ingestion.Storage;
 
-/// <summary>The writing connection of a native store in this program, its durability settings read back. A program that serves alone holds the advisory lock
-/// of the store by itself. Those of a cluster hold it together, which keeps such a program out, and take turns within their transactions.</summary>
+/// <summary>The writing connection of a native store in this program; its durability settings are verified. A standalone program holds the store's advisory
+/// lock exclusively. The programs of a cluster share the lock, which keeps a standalone program out, and take turns within their transactions.</summary>
 internal sealed class PostgresWriter : IDisposable
 {
     public const string Raw = "raw",
@@ -12,14 +12,14 @@ internal sealed class PostgresWriter : IDisposable
 
     private const string SchemaTurn = "qingjian.schema";
 
-    // Seconds. A command that takes longer is taken for one to a frozen server.
+    // Command time-outs in seconds. When a command takes longer, the server is assumed to be frozen.
     private const int RawWithin = 5,
         OthersWithin = 30;
 
-    // Of a program that may lose power: the server notices within a minute.
+    // Keep-alive settings, so that the server notices within a minute when a program's machine loses power.
     private const string WatchTheLine = "-c tcp_keepalives_idle=30 -c tcp_keepalives_interval=10 -c tcp_keepalives_count=3 -c tcp_user_timeout=60000";
 
-    // No time-out of the server ends a session whose program froze in the middle of a COPY or a message, so whoever waits for it does.
+    // No server time-out ends a session whose program froze in the middle of a COPY or a message, so a program that waits for its lock ends the session.
     private const string EndFrozen = """
         SELECT pg_terminate_backend(a.pid) FROM pg_locks l JOIN pg_stat_activity a ON a.pid = l.pid
         WHERE l.locktype = 'advisory' AND l.granted AND l.objsubid = 1 AND a.datname = current_database()
@@ -35,7 +35,7 @@ internal sealed class PostgresWriter : IDisposable
     private long tryAgainAt;
 
     /// <param name="store"><see cref="Raw"/> or <see cref="Readings"/>.</param>
-    /// <param name="cluster">The house, where other programs write it too.</param>
+    /// <param name="cluster">The main database, where other programs write to this store too.</param>
     /// <exception cref="UnfitStoreException">A setting would weaken what an answer promises, or a program writes that does not take turns with this one.</exception>
     public PostgresWriter(PostgresServers source, string store, MainDatabase? cluster = null)
     {
@@ -58,11 +58,11 @@ internal sealed class PostgresWriter : IDisposable
 
     public NpgsqlConnection Connection { get; }
 
-    /// <summary>Whoever has this turn numbers what is new in the store.</summary>
+    /// <summary>Whoever holds this lock numbers what is new in the store.</summary>
     public string Turn { get; }
 
     /// <summary>Waits until no session writes either store that does not take turns with this program.</summary>
-    /// <exception cref="UnfitStoreException">One writes still.</exception>
+    /// <exception cref="UnfitStoreException">Such a session is still writing.</exception>
     public static async Task WaitForTurn(PostgresServers source, bool shared, Action<string> say, CancellationToken ct)
     {
         await using var connection = await source.OpenConnectionAsync(ct);
@@ -118,7 +118,7 @@ internal sealed class PostgresWriter : IDisposable
         return copy;
     }
 
-    /// <summary>Begins a transaction that has these turns until it ends.</summary>
+    /// <summary>Begins a transaction that holds these locks until it ends.</summary>
     public NpgsqlTransaction Begin(params string[] turns)
     {
         var transaction = Connection.BeginTransaction();
@@ -134,8 +134,8 @@ internal sealed class PostgresWriter : IDisposable
         }
     }
 
-    /// <summary>Within a transaction: waits for these turns, in their order. A program that serves alone has all.</summary>
-    /// <exception cref="StoreException">Their holder waits himself, as for standbys that are all gone.</exception>
+    /// <summary>Within a transaction: waits for these locks, in their order. A standalone program holds all of them.</summary>
+    /// <exception cref="StoreException">The holder of the locks is waiting too, for example for standbys that are all gone.</exception>
     public void Take(params string[] turns)
     {
         if (!shared)
@@ -165,10 +165,10 @@ internal sealed class PostgresWriter : IDisposable
         throw new StoreException("PostgreSQL: another program does not come to the end of its commit", 0);
     }
 
-    /// <summary>Makes the tables of a store. Beside programs that write them, only when one is missing: even a statement that finds its table made waits for
-    /// them, and makes them wait.</summary>
-    /// <param name="sql">Makes what is not there.</param>
-    /// <param name="tables">Those that it has learned to make last.</param>
+    /// <summary>Creates the tables of a store. In a cluster this is done only when a table is missing, because even a statement that finds its table present
+    /// waits for the other writers and makes them wait.</summary>
+    /// <param name="sql">Creates whatever is missing.</param>
+    /// <param name="tables">The tables most recently added to that SQL.</param>
     public void Lay(string sql, IEnumerable<string> tables)
     {
         if (shared && tables.All(Exists))
@@ -190,9 +190,9 @@ internal sealed class PostgresWriter : IDisposable
             Attach(table, name, Range(month, divisor), "");
     }
 
-    /// <summary>As <see cref="Partition(string, Month, long)"/> for a table with a default partition: rows of the month that lie there move into the new one,
-    /// because PostgreSQL refuses a partition whose rows lie elsewhere. While somebody reads the default partition it cannot be made; rows go on lying there
-    /// and it is tried again in a minute.</summary>
+    /// <summary>As <see cref="Partition(string, Month, long)"/> for a table with a default partition: the month's rows in the default partition move into the
+    /// new one, because PostgreSQL refuses a partition whose rows are stored elsewhere. While the default partition is being read the new one cannot be
+    /// created; the rows stay there and it is tried again in a minute.</summary>
     /// <param name="rest">The default partition.</param>
     /// <param name="column">By which the table is partitioned, in milliseconds.</param>
     public void Partition(string table, Month month, string rest, string column)
@@ -221,7 +221,7 @@ internal sealed class PostgresWriter : IDisposable
         }
     }
 
-    // By the catalogue itself: its cache in this session may not know yet what was made while a turn was waited for.
+    // Queries the catalogue itself: its cache in this session may not know yet what was created during the wait for a lock.
     private bool Exists(string name) =>
         Scalar("SELECT EXISTS (SELECT FROM pg_class WHERE relname = $1::name AND relnamespace = to_regnamespace('monitoring'))", name.Split('.')[1]) is true;
 

@@ -29,17 +29,17 @@ internal sealed class SqliteFile : IDisposable
     /// <exception cref="StoreException">The file cannot be opened or the settings did not take.</exception>
     public static SqliteFile OpenForWriting(string path)
     {
-        // NOMUTEX: one thread at a time is our own promise.
+        // NOMUTEX: the callers guarantee that only one thread uses the connection at a time.
         var file = Open(path, raw.SQLITE_OPEN_READWRITE | raw.SQLITE_OPEN_CREATE | raw.SQLITE_OPEN_NOMUTEX);
         try
         {
-            // The wait comes first, because a reader may have the file already. The other two only take effect in a file without tables; old rows
-            // are deleted in bulk and their pages given back.
+            // The busy time-out comes first, because a reader may have the file open already. The other two settings only take effect in a file without tables;
+            // old rows are deleted in bulk and their pages given back.
             file.Run($"PRAGMA busy_timeout={BusyMilliseconds}; PRAGMA page_size={PageBytes}; PRAGMA auto_vacuum=INCREMENTAL");
             file.Run("PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA foreign_keys=ON; PRAGMA temp_store=MEMORY");
             // Checkpoints are made by their own thread, so that no commit waits for one.
             file.Run("PRAGMA wal_autocheckpoint=0; PRAGMA cache_size=-16384");
-            // A log that grew while a reader was in the way gives its room back when it begins anew.
+            // A log that grew while a reader was in the way gives its disk space back when it begins anew.
             file.Run("PRAGMA journal_size_limit=33554432");
             file.Expect("PRAGMA journal_mode", "wal");
             file.Expect("PRAGMA synchronous", "2");
@@ -123,7 +123,7 @@ internal sealed class SqliteFile : IDisposable
     /// <summary>Moves all into the file and cuts the log to nothing, as far as nobody is in the way.</summary>
     public void EmptyLog()
     {
-        // The bulk without holding up a writer.
+        // First moves the bulk without blocking a writer.
         CheckpointPassive();
         TryCheckpoint(raw.SQLITE_CHECKPOINT_TRUNCATE);
     }

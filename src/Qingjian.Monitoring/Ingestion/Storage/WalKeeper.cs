@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Ingestion.Storage;
 /// checkpoint. A reader that is still in the log is never waited for; it is tried again soon.</summary>
 internal sealed class WalKeeper : IDisposable
 {
-    /// <summary>From this much in the log on a checkpoint is worth its syncs.</summary>
+    /// <summary>The log size from which a checkpoint is worth its disk syncs.</summary>
     public const long BytesBeforeCheckpoint = 24 * 1024 * 1024;
 
     private const long BytesBeforeNextTry = 4 * 1024 * 1024;
@@ -66,12 +66,12 @@ internal sealed class WalKeeper : IDisposable
             {
                 // The writer meets the same fault at its next commit and reports it there.
             }
-            // Much is left when a reader holds it back: once he goes, moving it is again this thread's work and not the writer's.
+            // Many pages are left when a reader blocks the checkpoint. After the reader has gone, moving them is again this thread's work and not the writer's.
             Volatile.Write(ref state, left > MaxPagesForWriter ? 0 : 2);
         }
     }
 
-    /// <summary>Empties the log: what stayed in it would lie there, and be read through, as long as anybody has the file open.</summary>
+    /// <summary>Empties the log, because its contents would stay on disk and be scanned for as long as anybody has the file open.</summary>
     public void Dispose()
     {
         cancellation.Cancel();

@@ -3,7 +3,7 @@ using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
-/// <summary>The hours of an enterprise above a limit, by week of a year: the strip over its file.</summary>
+/// <summary>Counts an enterprise's hours above a limit by week of a year, for the strip above its file.</summary>
 internal static class CountWeeks
 {
     /// <param name="From">First Beijing day of the week; weeks begin with the first day that is asked and have seven days.</param>
@@ -14,7 +14,7 @@ internal static class CountWeeks
     public static void Map(RouteGroupBuilder verdicts) => verdicts.MapGet("/weeks", Handle).Requires(Permission.ReadVerdicts).WithSummary("一家企业每周的超标小时数");
 
     /// <param name="enterpriseId">The enterprise.</param>
-    /// <param name="year">Calendar year; this one where neither it nor a day is asked.</param>
+    /// <param name="year">Calendar year; the current year where neither a year nor a day is given.</param>
     /// <param name="from">First day of twelve months, in the place of a calendar year.</param>
     private static async Task<Ok<List<Week>>> Handle(string enterpriseId, int? year, DateOnly? from, MonitoringDb db, CancellationToken ct)
     {

@@ -6,11 +6,11 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
-/// <summary>What is to be worked off in one go.</summary>
-/// <param name="Changes">Of loggers that speak for an outlet of the lanes, in order.</param>
+/// <summary>A batch of changes to be processed in one go.</summary>
+/// <param name="Changes">The changes of loggers that report for an outlet of the lanes, in order.</param>
 /// <param name="Lanes">Outlets of other lanes are left alone.</param>
-/// <param name="States">All that judging remembers.</param>
-/// <param name="Positions">To be remembered with what comes of it.</param>
+/// <param name="States">All the stored states of the judging.</param>
+/// <param name="Positions">The positions to store together with the results.</param>
 internal sealed record Arrivals(
     IReadOnlyList<ReadingChange> Changes,
     Lanes Lanes,
@@ -18,14 +18,14 @@ internal sealed record Arrivals(
     IReadOnlyList<(string Key, long Value)> Positions
 )
 {
-    /// <summary>The changes of loggers that speak for no outlet today. Such a logger is in the lane of its own id.</summary>
+    /// <summary>The changes of loggers that are bound to no outlet today. Such a logger is in the lane of its own id.</summary>
     public IReadOnlyList<(Station Logger, ReadingChange Change)> Unbound { get; init; } = [];
 }
 
-/// <summary>Work that follows hour and minute values as they arrive, stretch by stretch; what fails is tried again. A program that serves alone keeps one
-/// position, a worker one for each of his lanes; of the two the further one counts.</summary>
+/// <summary>Work that follows hour and minute values as they arrive, batch by batch; a failed batch is tried again. A standalone program stores one position
+/// and a worker one for each of its lanes; of the two, the one further ahead counts.</summary>
 /// <param name="cursor">Key of its position.</param>
-/// <param name="gather">How long what comes together is waited for.</param>
+/// <param name="gather">How long to wait for values that arrive together.</param>
 internal abstract partial class FollowArrivals(
     string cursor,
     TimeSpan gather,
@@ -38,14 +38,14 @@ internal abstract partial class FollowArrivals(
     ILogger log
 ) : BackgroundService
 {
-    /// <summary>Looks again after this long although nothing was told to have come.</summary>
+    /// <summary>The changes are checked again after this time even without a notification.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(5);
 
-    // One look at an outlet takes in all that has come, so after a cut line a long view saves most of them.
+    // Processing an outlet once covers all its arrived values, so after a lost connection a long window of changes saves most of the repeats.
     private const int ChangesInView = 200_000;
 
-    // What the last step left of its view, and the position before it. Read anew for each step, a long view would cost more than the work.
+    // The changes that the last step left of its window, and the position before them. Reading a long window anew for each step would cost more than the work.
     private Rest? rest;
 
     private sealed record Rest(long After, List<ReadingChange> Changes);
@@ -57,7 +57,7 @@ internal abstract partial class FollowArrivals(
     internal virtual IReadOnlyList<ReadingChange> Stretch(IReadOnlyList<ReadingChange> waiting) => waiting;
 
     /// <param name="arrivals">What came.</param>
-    /// <param name="services">Of a scope whose context has the turn.</param>
+    /// <param name="services">Services of a scope whose context holds the lock.</param>
     /// <param name="ct">Cancels.</param>
     protected abstract Task Work(Arrivals arrivals, IServiceProvider services, CancellationToken ct);
 
@@ -77,13 +77,13 @@ internal abstract partial class FollowArrivals(
         waiting.AddRange(readings.Changes(waiting is [.., var seen] ? seen.Position : places.Least, ChangesInView - waiting.Count));
         if (Stretch(waiting) is not [.., var last] changes)
             return false;
-        // The worker who filled them may have known a logger sooner.
+        // The worker that stored these readings may have learnt of a logger sooner than this one.
         if (own.Shared && changes.Any(change => stations.Find(change.Mn) is null))
             await stations.Reload(ct);
         var behind = places.Behind(last.Position);
         var keys = own.Shared ? behind.Numbers.Select(lane => $"{cursor}-{lane}") : [cursor];
         var today = BeijingTime.DayOf(clock.GetUtcNow());
-        // These first: a logger that is bound at this moment is then in both lists, and never in neither.
+        // Unbound loggers are collected first: a logger that is being bound at this moment is then in both lists, and never in neither.
         List<(Station Logger, ReadingChange Change)> unbound = [];
         foreach (var change in changes)
             if (stations.Find(change.Mn) is { } logger && !logger.Bindings.Any(binding => binding.Holds(today)) && behind.Carry(logger.MonitorId))
@@ -105,10 +105,10 @@ internal abstract partial class FollowArrivals(
             try
             {
                 var next = readings.NextPeriodValue;
-                // One who has caught up gathers again, or a steady flow would be worked off in steps of a few values.
+                // After catching up, the loop waits to gather values again, or a steady flow would be processed in steps of a few values.
                 if (await Step(stoppingToken) && rest is not null)
                 {
-                    // Leases have no queue: whoever waits for the turn is left the time to ask.
+                    // Leases have no queue: whoever waits for the lock is given time to request it.
                     if (own.Shared)
                         await Task.Delay(LaneLock.AskEvery * 2, stoppingToken);
                     continue;

@@ -6,15 +6,15 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
-/// <summary>Brings together what bears on the hours of one outlet: values of the loggers of record, imported ones where no logger spoke, oxygen,
-/// discharge, water temperature, valid minutes, accepted marks, decisions of a review.</summary>
+/// <summary>Collects everything that affects the hours of one outlet: values of the loggers of record, imported values where no logger reported, oxygen,
+/// discharge, water temperature, valid minutes, accepted marks and review decisions.</summary>
 internal sealed class GatherHours(StoredReadings readings, IStations stations)
 {
     private const string Oxygen = "a19001",
         WaterTemperature = "w01010",
         WaterFlow = "w00000";
 
-    /// <summary>Loggers that speak for an outlet on a day, those of record first.</summary>
+    /// <summary>The loggers that report for an outlet on a day, those of record first.</summary>
     public IReadOnlyList<Station> StationsOf(string outletId, DateOnly day) =>
         [
             .. stations
@@ -35,8 +35,8 @@ internal sealed class GatherHours(StoredReadings readings, IStations stations)
     /// <param name="until">Hour after the last, 1 to 24.</param>
     /// <param name="decisions">Accepted marks and reviewed hours of the outlet and day.</param>
     /// <param name="minutesKnown">Valid minutes as they were known when the hour was first judged; null asks the minute values.</param>
-    /// <param name="sent">Is given every code that came, judged or not.</param>
-    /// <param name="ahead">Of a loop over many outlets.</param>
+    /// <param name="sent">Receives every code that was reported, judged or not.</param>
+    /// <param name="ahead">The prefetched readings of a loop over many outlets.</param>
     public IReadOnlyDictionary<string, List<HourValue>> Of(
         OutletLaw law,
         int from,
@@ -115,8 +115,8 @@ internal sealed class GatherHours(StoredReadings readings, IStations stations)
                 ),
         ];
 
-    // A minute value with an abnormal flag takes its interval from the hour; one that never came takes nothing: the logger's own hour
-    // flag speaks for it, so that a gap of the line does not make a sound hour invalid.
+    // A minute value with an abnormal flag deducts its interval from the hour. A missing minute value deducts nothing and the logger's own hour flag decides,
+    // so that a gap in transmission does not make a sound hour invalid.
     private static void CountMinutes(
         Station station,
         OutletLaw law,

@@ -27,7 +27,7 @@ internal sealed class HourReview : IDivisionScoped, IOfEnterprise
 }
 
 /// <summary>What people decided about the data of one outlet and day: marks that hold, reviewed hours.</summary>
-/// <param name="Marks">Marks as they lie over the day.</param>
+/// <param name="Marks">The marks that cover the day.</param>
 /// <param name="Reviews">The decision that holds for each reviewed hour and factor.</param>
 internal sealed record Decisions(LaidMarks Marks, IReadOnlyList<HourReview> Reviews)
 {

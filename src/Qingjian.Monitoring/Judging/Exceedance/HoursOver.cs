@@ -4,18 +4,18 @@ using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
-/// <summary>超限小时: hour values above their limit that stand. Of waste water and incinerators only the day counts as a violation, so their hours are warnings;
-/// what happened at the outlet is the same.</summary>
+/// <summary>超限小时: hour values above their limit whose verdict is not superseded. For waste water and incinerators only the day counts as a violation, so their
+/// hours are warnings; what happened at the outlet is the same.</summary>
 internal static class HoursOver
 {
     private static readonly string[] Reasons = ["exceeded", "water-hour", "incinerator-hour"];
 
-    /// <summary>For the database.</summary>
+    /// <summary>The condition as a database filter.</summary>
     public static readonly Expression<Func<VerdictRecord, bool>> Is = v => v.Period == LimitPeriod.Hour && v.SupersededAt == null && Reasons.Contains(v.Reason);
 
-    /// <summary>A count of them, with the way to exactly these.</summary>
+    /// <summary>A count of these hours, with a link to exactly their verdicts.</summary>
     /// <param name="value">The count.</param>
-    /// <param name="asked">What else they were asked by, e.g. <c>from=2026-11-01</c>.</param>
+    /// <param name="asked">The further filters of the link, e.g. <c>from=2026-11-01</c>.</param>
     public static Figure Figure(int value, string asked) =>
         new(
             "超限小时",

@@ -7,9 +7,8 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
-/// <summary>Judges hours as their values arrive, and again when a value of theirs changes or comes late; a day that was already closed
-/// is judged anew with them, and so are later days that they let come out differently. The position in the list of changes is kept with the verdicts, so none
-/// is missed and none done twice.</summary>
+/// <summary>Judges hours as their values arrive, and again when a value changes or comes late. A day that was already closed is then judged anew, and so are
+/// later days whose result depends on it. The position in the list of changes is stored with the verdicts, so no change is missed or processed twice.</summary>
 internal sealed class JudgeArrivals(
     IServiceScopeFactory scopes,
     IReadings readings,
@@ -22,7 +21,8 @@ internal sealed class JudgeArrivals(
 {
     private const int ChangesAtOnce = 4_000;
 
-    /// <summary>A minute value is left to a later value of its logger and hour, so an hour that flows back is judged once and not seven times.</summary>
+    /// <summary>A minute value is skipped when a later value of the same logger and hour is waiting, so a backfilled hour is judged once and not seven
+    /// times.</summary>
     internal override IReadOnlyList<ReadingChange> Stretch(IReadOnlyList<ReadingChange> waiting)
     {
         var last = new Dictionary<(string, long), long>();

@@ -34,7 +34,7 @@ internal sealed class JudgeDays(
     /// <param name="WholeDay">Also the day mean.</param>
     public sealed record Wanted(string OutletId, DateOnly Day, IReadOnlyCollection<int> Hours, bool WholeDay)
     {
-        /// <summary>Packets have touched the hours, perhaps with minute values alone.</summary>
+        /// <summary>True when arriving packets triggered these hours, perhaps with minute values alone.</summary>
         public bool ByMinutes { get; init; }
     }
 
@@ -48,7 +48,7 @@ internal sealed class JudgeDays(
     public Task<List<JudgedNow>> Judge(IReadOnlyCollection<Wanted> wanted, CancellationToken ct) => Judge(wanted, null, ct);
 
     /// <param name="wanted">What is to be judged.</param>
-    /// <param name="unjudged">Is given the pollutants of these hours that could not be judged.</param>
+    /// <param name="unjudged">Receives the pollutants of these hours that could not be judged.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<List<JudgedNow>> Judge(IReadOnlyCollection<Wanted> wanted, List<UnjudgedDay>? unjudged, CancellationToken ct)
     {
@@ -59,7 +59,7 @@ internal sealed class JudgeDays(
             var duties = await sources.DutiesOf(outlets, day.Key, ct);
             var decided = await DecisionsOf(outlets, day.Key, ct);
             var whole = JudgedRow.SlotOf(LimitPeriod.Day, day.Key.ToDateTime(TimeOnly.MinValue));
-            // Most of what arrives belongs to a day that goes on: then none of these is asked for.
+            // Most arrivals belong to a day that is not over; the queries for whole days are then skipped.
             var closed = day.Where(each => each.WholeDay).Select(each => each.OutletId).Distinct().ToList();
             var first = JudgedRow.SlotOf(LimitPeriod.Hour, day.Key.ToDateTime(TimeOnly.MinValue));
             var known = closed.Count == 0 ? [] : await new JudgedRows(db).Read(LimitPeriod.Hour, closed, first, first + 23, ct);
@@ -112,7 +112,7 @@ internal sealed class JudgeDays(
         return judged;
     }
 
-    // Minute values that flow back come before the value of their hour, and without that there is nothing to judge.
+    // Backfilled minute values arrive before the value of their hour, and without the hour value there is nothing to judge.
     private List<Wanted> WithValues(IReadOnlyCollection<Wanted> wanted)
     {
         var ahead = readings.Ahead(wanted.Where(each => each.ByMinutes && !each.WholeDay).SelectMany(each => SpansOf(each, PeriodKind.Hour)));
@@ -131,7 +131,7 @@ internal sealed class JudgeDays(
     public Task<Func<string, Decisions>> DecisionsOf(IReadOnlyCollection<string> outlets, DateOnly day, CancellationToken ct) =>
         DecisionsOf(outlets, day, book, day, ct);
 
-    /// <summary>The same, marks laid by the rules of another book as they stand on another day.</summary>
+    /// <summary>Loads the decisions about a day, applying the marks by the rules of another book as in force on another day.</summary>
     public async Task<Func<string, Decisions>> DecisionsOf(
         IReadOnlyCollection<string> outlets,
         DateOnly day,
@@ -155,7 +155,7 @@ internal sealed class JudgeDays(
         return outlet => new(marks.GetValueOrDefault(outlet) ?? LaidMarks.None, [.. reviews[outlet]]) { Imported = [.. files[outlet]] };
     }
 
-    /// <summary>Every decision about the hours of one factor and day, those that were replaced too.</summary>
+    /// <summary>Every decision about the hours of one factor and day, including those that were replaced.</summary>
     public async Task<List<HourReview>> AllReviews(string outletId, string factor, DateOnly day, CancellationToken ct)
     {
         var (from, to) = (BeijingTime.StartOf(day), BeijingTime.StartOf(day.AddDays(1)));

@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Judging.Exceedance;
 /// <summary>A row of verdicts as judged now.</summary>
 /// <param name="Row">Its packed form.</param>
 /// <param name="Verdicts">The verdicts themselves, in the order of the row.</param>
-/// <param name="Digests">Digest of each verdict, made once: it is asked for wherever the verdict goes.</param>
+/// <param name="Digests">The digest of each verdict, calculated once because every user of the verdict needs it.</param>
 /// <param name="Law">The law of the outlet and day.</param>
 internal sealed record JudgedNow(JudgedRow Row, IReadOnlyList<Verdict> Verdicts, IReadOnlyList<string> Digests, OutletLaw Law)
 {
@@ -25,7 +25,7 @@ internal sealed record JudgedNow(JudgedRow Row, IReadOnlyList<Verdict> Verdicts,
 /// <summary>Judges the hours and the day of one outlet. Given the same readings, marks and rules it gives the same bytes.</summary>
 internal static class JudgeOutlet
 {
-    /// <summary>Each hour that came, all factors of it in one row.</summary>
+    /// <summary>Judges each hour that has values, with all its factors in one row.</summary>
     public static IEnumerable<JudgedNow> Hours(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours)
     {
         foreach (var group in OnlyHours(hours).GroupBy(hour => hour.Start).OrderBy(group => group.Key))
@@ -43,7 +43,7 @@ internal static class JudgeOutlet
         }
     }
 
-    /// <summary>What every hour and the day come to, without their words: for judging years again.</summary>
+    /// <summary>The result of every hour and of the day, without the explanatory text, for judging years of data again.</summary>
     public static Dictionary<(LimitPeriod Period, DateTime Start, string Factor), Brief> Brief(
         OutletLaw law,
         IReadOnlyDictionary<string, List<HourValue>> hours
@@ -57,12 +57,12 @@ internal static class JudgeOutlet
         return briefs;
     }
 
-    /// <summary>The day, for the factors that have a day limit; null when there is none, unless something was judged of it before: then it says that nothing
-    /// is.</summary>
+    /// <summary>Judges the day for the factors that have a day limit. Returns null when there is nothing to judge, unless a row of the day is already stored:
+    /// then it returns an empty row.</summary>
     /// <param name="law">The law of the outlet and day.</param>
     /// <param name="hours">Hours by factor.</param>
     /// <param name="known">A row of the day is stored.</param>
-    /// <param name="beside">What is judged of the day beside its factors: the furnace behind it, its marking.</param>
+    /// <param name="beside">The day's verdicts besides those on its factors: on the outlet's furnace and on its marking.</param>
     public static JudgedNow? Day(OutletLaw law, IReadOnlyDictionary<string, List<HourValue>> hours, bool known, IReadOnlyList<Verdict> beside)
     {
         var verdicts = DayFactors(law).Select(factor => Judge.Day(law.Duties.Outlet.Id, DayOf(law, hours, factor), law.Rules)).Concat(beside).ToList();

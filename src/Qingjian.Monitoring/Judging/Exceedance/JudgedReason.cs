@@ -3,9 +3,9 @@ using Qingjian.Judgement.Exceedance;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
-/// <summary>Why a verdict came to what it did, in one byte. The numbers are stored: never change one.</summary>
+/// <summary>The reason for a verdict's outcome, in one byte. The numbers are stored: never change one.</summary>
 /// <param name="Number">As stored.</param>
-/// <param name="Code">As the judgement says it.</param>
+/// <param name="Code">The reason code that the judgement returns.</param>
 /// <param name="Outcome">What it means.</param>
 /// <param name="Word">Short Chinese word for tables.</param>
 internal sealed record JudgedReason(byte Number, string Code, VerdictOutcome Outcome, string Word)

@@ -3,7 +3,7 @@ using Qingjian.Judgement.Limits;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
-/// <summary>What one factor of a row came to.</summary>
+/// <summary>The result for one factor of a row.</summary>
 /// <param name="Factor">HJ 212 code.</param>
 /// <param name="Reason">Reason of the verdict.</param>
 /// <param name="Count">Hours: valid minutes as they were known when judged (null: unknown). Days: valid hours.</param>

@@ -6,7 +6,7 @@ using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
-/// <summary>Packed verdicts in the house database, in plain SQL both engines understand, in the transaction of the context.</summary>
+/// <summary>Packed verdicts in the main database, in plain SQL both engines understand, in the transaction of the context.</summary>
 internal sealed class JudgedRows(MonitoringDb db)
 {
     private const int RowsAtOnce = 200;
@@ -28,7 +28,7 @@ internal sealed class JudgedRows(MonitoringDb db)
         if (outlets is { Count: 0 } || through < from)
             return found;
         await using var command = await Command("", ct);
-        // Rows lie by slot. With the slots named, those of other outlets in between are not read; SQLite keeps the order of a cross join.
+        // Rows are stored by slot. When the slots are listed, the rows of other outlets in between are not read; SQLite keeps the order of a cross join.
         var named = outlets is not null && (long)through - from < MaxSlotsNamed;
         command.CommandText = $"""
             SELECT o.outlet_id, j.slot, l.codes, j.body
@@ -63,9 +63,9 @@ internal sealed class JudgedRows(MonitoringDb db)
             : null;
     }
 
-    /// <summary>Writes rows; an earlier row of the same outlet and slot gives way. Call inside a transaction.</summary>
+    /// <summary>Writes rows, replacing any earlier row of the same outlet and slot. Call inside a transaction.</summary>
     /// <param name="rows">Rows.</param>
-    /// <param name="batch">Id of the act, whose evidence entry holds the root.</param>
+    /// <param name="batch">Id of the audit record, whose evidence entry holds the root.</param>
     /// <param name="book">Digest of the rulebook.</param>
     /// <param name="root">Root over the digests of the verdicts.</param>
     /// <param name="verdicts">How many verdicts.</param>
@@ -135,7 +135,7 @@ internal sealed class JudgedRows(MonitoringDb db)
         return Convert.ToInt32(await command.ExecuteScalarAsync(ct), System.Globalization.CultureInfo.InvariantCulture);
     }
 
-    // Only what has no number is inserted: in PostgreSQL an insert that does nothing uses one up too, and they would run out.
+    // Only values without a number are inserted: in PostgreSQL even an insert that does nothing uses up a number, and the numbers would run out.
     private async Task<Dictionary<string, int>> Numbers(string table, string column, IEnumerable<string> values, CancellationToken ct)
     {
         var (numbers, wanted) = (new Dictionary<string, int>(StringComparer.Ordinal), values.Distinct().ToList());
@@ -157,7 +157,7 @@ internal sealed class JudgedRows(MonitoringDb db)
         }
     }
 
-    // One parameter, however many they are: both engines bound the number of parameters.
+    // Uses one parameter however many values there are, because both engines limit the number of parameters.
     private static string Among(DbCommand command, IReadOnlyCollection<string> values)
     {
         var postgres = command is NpgsqlCommand;

@@ -3,23 +3,21 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
-/// <summary>
-/// A lock for work on outlets that only one worker may do at a time; holding it is his turn. In a cluster each lane (a share of the outlets) has a lease of
-/// its own. Taking the lease raises a fencing number, and each write proves that the number is unchanged.
-/// </summary>
+/// <summary>A lock for work on outlets that only one worker may do at a time. In a cluster each lane (a share of the outlets) has a lease of its own. Taking
+/// the lease raises a fencing number, and each write proves that the number is unchanged.</summary>
 internal abstract class LaneLock(string name, Node node, Leases leases) : IDisposable
 {
-    /// <summary>How often one who waits asks again.</summary>
+    /// <summary>How often a waiting worker requests the lease again.</summary>
     public static readonly TimeSpan AskEvery = TimeSpan.FromMilliseconds(25);
 
     private readonly SemaphoreSlim one = new(1, 1);
 
-    /// <summary>Waits for the turn at all outlets; it ends when the answer is disposed of.</summary>
-    /// <param name="db">Writes in this turn.</param>
+    /// <summary>Waits for the lock on all outlets; it is released when the result is disposed of.</summary>
+    /// <param name="db">The context that writes under this lock.</param>
     /// <param name="ct">Cancels.</param>
     public Task<IAsyncDisposable> Take(MonitoringDb db, CancellationToken ct) => Take(db, Lanes.All, ct);
 
-    /// <summary>The same for the outlets of some lanes.</summary>
+    /// <summary>Waits for the lock on the outlets of some lanes.</summary>
     public async Task<IAsyncDisposable> Take(MonitoringDb db, Lanes lanes, CancellationToken ct)
     {
         if (!node.Clustered)
@@ -30,7 +28,7 @@ internal abstract class LaneLock(string name, Node node, Leases leases) : IDispo
         var mine = new Leased(db);
         try
         {
-            // Always in the same order, so no two wait for each other.
+            // Leases are always taken in the same order, so that two workers cannot deadlock.
             foreach (var lane in lanes.Numbers)
                 mine.Leases.Add(await leases.Await($"{name}-turn-{lane}", ct));
             var keys = mine.Leases.Select(lease => lease.Name).ToArray();
@@ -76,7 +74,7 @@ internal abstract class LaneLock(string name, Node node, Leases leases) : IDispo
     }
 }
 
-/// <summary>Writes under a <see cref="LaneLock"/>: a worker who was frozen, and whose lock went to another meanwhile, writes nothing.</summary>
+/// <summary>Writes under a <see cref="LaneLock"/>: a worker that was frozen, and whose lock went to another meanwhile, writes nothing.</summary>
 internal static class LaneLocks
 {
     /// <summary>Waits for a lease.</summary>
@@ -90,13 +88,13 @@ internal static class LaneLocks
         }
     }
 
-    /// <summary>Within a transaction: nobody can take the turn until it ends.</summary>
+    /// <summary>Within a transaction: nobody can take the lock until the transaction ends.</summary>
     /// <exception cref="DbUpdateConcurrencyException">Somebody has taken it.</exception>
     public static async Task ProveTurn(this MonitoringDb db, CancellationToken ct)
     {
         if (db.Turn is not var (keys, sum))
             return;
-        // Or one who freezes in here would hold the next up until he wakes.
+        // Without this time-out, a worker that freezes here would block the next one until it wakes.
         await db.Database.ExecuteSqlAsync($"SET LOCAL idle_in_transaction_session_timeout = '60s'", ct);
         var numbers = await db
             .Database.SqlQuery<long>($"""SELECT value AS "Value" FROM monitoring_judgement_state WHERE key = ANY({keys}) FOR SHARE""")
@@ -105,7 +103,7 @@ internal static class LaneLocks
             throw new DbUpdateConcurrencyException("The turn has gone to another program.");
     }
 
-    /// <summary>Writes something that has no transaction of its own, if the turn is still held.</summary>
+    /// <summary>Runs a write that has no transaction of its own, if the lock is still held.</summary>
     public static async Task InTurn(this MonitoringDb db, Func<Task> write, CancellationToken ct)
     {
         await using var transaction = db.Turn is null ? null : await db.Database.BeginTransactionAsync(ct);

@@ -7,11 +7,11 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
-/// <summary>What hour means that came late, or were corrected, let come out differently after them: the accounts and the quarter of a furnace, and whether an
-/// outlet that sent nothing for some days was connected then.</summary>
+/// <summary>Finds the later results that late or corrected hour means can change: the accounts and the quarter of a furnace, and whether an outlet that sent
+/// nothing for some days was connected then.</summary>
 internal sealed class LaterDays(MonitoringDb db, FurnaceSpread furnaces, IStations stations, TimeProvider clock)
 {
-    /// <summary>What the changes touch themselves, and what follows from it.</summary>
+    /// <summary>Returns the hours and days that the changes touch directly, together with the later ones that they affect.</summary>
     /// <param name="wanted">Hours and days that the changes touch.</param>
     /// <param name="changes">The changes.</param>
     /// <param name="closed">Last day closed.</param>
@@ -43,7 +43,7 @@ internal sealed class LaterDays(MonitoringDb db, FurnaceSpread furnaces, IStatio
             ];
     }
 
-    // After an hour that comes as it ends nothing is judged yet.
+    // An hour that arrives on time is left out, because nothing after it has been judged yet.
     private Dictionary<string, SortedSet<DateTime>> LateHours(IReadOnlyList<ReadingChange> changes)
     {
         var now = BeijingTime.ClockOf(clock.GetUtcNow());

@@ -12,7 +12,7 @@ internal static class ListVerdicts
     /// <param name="EnterpriseId">One enterprise.</param>
     /// <param name="OutletId">One outlet.</param>
     /// <param name="Superseded">Also verdicts that were judged anew since.</param>
-    /// <param name="Single">Only verdicts on one hour or day, none on what many of them come to.</param>
+    /// <param name="Single">Only verdicts on one hour or day, not those on a span of many.</param>
     /// <param name="Over">Only hour values above their limit, be it a violation or a warning.</param>
     internal sealed record Filter(
         Word<LimitPeriod>? Period = null,
@@ -64,11 +64,11 @@ internal static class ListVerdicts
             ["judgedAt"] = v => v.JudgedAt,
             ["enterpriseName"] = v => v.EnterpriseName,
             ["factor"] = v => v.Factor,
-            // Kept as text, compared as numbers; what has none is the least on both engines.
+            // Stored as text but compared as numbers; a missing value sorts lowest on both engines.
             ["multiple"] = v => v.Multiple == null ? -1d : (double)v.Multiple.Value,
             ["value"] = v => v.Value == null ? -1d : (double)v.Value.Value,
         },
-        // Beside the outcomes: what waits for a person's decision, whatever its outcome.
+        // An extra tab besides the outcomes: the verdicts that wait for a person's decision, whatever their outcome.
         Tabs = new Tabs<VerdictRecord, VerdictOutcome>(v => v.Outcome) { ["review"] = v => v.AwaitsReview && v.SupersededAt == null },
         ["enterpriseName"] = new("企业", 28),
         ["outletName"] = new("排放口", 22),

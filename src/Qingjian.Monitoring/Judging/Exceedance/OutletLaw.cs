@@ -26,7 +26,7 @@ internal sealed record OutletLaw(OutletDuties Duties, DayRules Rules, IReadOnlyL
         return factors.Count == 0 ? null : new(duties, rules, factors);
     }
 
-    /// <summary>What Registry knows, as the rulebook asks for it.</summary>
+    /// <summary>Converts Registry's data on the outlet into the request that the rulebook takes.</summary>
     public static LimitRequest RequestOf(OutletDuties duties) =>
         new(
             duties.Outlet.Medium,

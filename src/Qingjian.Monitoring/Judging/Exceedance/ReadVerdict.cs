@@ -45,7 +45,7 @@ internal static class ReadVerdict
         VerdictWhy Why
     )
     {
-        /// <summary>The imported files whose values it judged; none for an enterprise, since a file may hold the values of others.</summary>
+        /// <summary>The imported files whose values the verdict judged; none are shown to an enterprise, since a file may hold the values of others.</summary>
         public IReadOnlyList<KeptFile> Files { get; init; } = [];
     }
 

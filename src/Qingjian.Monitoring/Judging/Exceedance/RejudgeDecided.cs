@@ -3,8 +3,8 @@ using Qingjian.Monitoring.Judging.Incineration;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
-/// <summary>Judges the hours that people decided about anew: covered by a mark that begins or ceases to hold, or reviewed. Their day with them, once it was
-/// closed; of a furnace also the later hours that its accounts let come out differently.</summary>
+/// <summary>Judges again the hours that people decided about: those covered by a mark that begins or ceases to hold, and those reviewed. Their day is judged
+/// too if it was closed, and for a furnace also the later hours whose result depends on its accounts.</summary>
 [StoredName("Qingjian.Monitoring.Exceedance.RejudgeDecided", Title = "重新判定受影响的数据")]
 internal sealed class RejudgeDecided(MonitoringDb db, JudgeDays judge, WriteVerdicts write, FurnaceSpread spread, JudgingLock judgingLock)
     : IHandle<MarkAccepted>,

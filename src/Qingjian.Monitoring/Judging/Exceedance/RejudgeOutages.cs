@@ -26,7 +26,7 @@ internal sealed class RejudgeOutages(
     {
         for (var day = days[0]; QuarterOf(day) <= days[^1]; day = day.AddDays(1))
         {
-            // The turn is taken for each day, so that arriving hours are judged in between.
+            // The lock is taken for each day, so that arriving hours are judged in between.
             await using var mine = await judgingLock.Take(db, ct);
             if (day.DayNumber > await db.States.Where(state => state.Key == JudgementState.ClosedDay).Select(state => state.Value).FirstOrDefaultAsync(ct))
                 return;

@@ -16,7 +16,7 @@ internal sealed class Replay(MonitoringDb db, Rulebook book, ISources sources, G
     /// <summary>Null for an outlet the caller may not see, or one without limits on the day.</summary>
     /// <param name="outletId">Outlet.</param>
     /// <param name="day">Day of the data.</param>
-    /// <param name="rulesOf">Judge by the rules of another day instead: what would they have said.</param>
+    /// <param name="rulesOf">Judge by the rules of another day instead, to see what their result would have been.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<Result?> Day(string outletId, DateOnly day, DateOnly? rulesOf, CancellationToken ct)
     {

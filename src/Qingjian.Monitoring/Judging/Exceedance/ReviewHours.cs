@@ -5,8 +5,8 @@ using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
-/// <summary>人工审核: shows the hours of one factor and day with all that bears on them, and takes the decision of a person, who says why.
-/// The hours and their day are then judged anew; what was judged before is kept.</summary>
+/// <summary>人工审核: shows the hours of one factor and day with everything that affects them, and records a person's decision with its reason. The hours and their
+/// day are then judged anew; the earlier verdicts are kept.</summary>
 internal static class ReviewHours
 {
     private const int LongestReason = 1000;

@@ -3,7 +3,8 @@ using Qingjian.Platform.Core.Undo;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
-/// <summary>An imported limit stays while an exceedance stands that was found after it came: orders and clues may rest on that.</summary>
+/// <summary>An imported limit cannot be undone while there is a current exceedance found after its import, because orders and clues may rest on that
+/// exceedance.</summary>
 internal sealed class UndoLimits(MonitoringDb db) : UndoRule
 {
     public override string Table => "registry_outlet_limit";

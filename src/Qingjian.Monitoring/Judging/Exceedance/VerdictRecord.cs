@@ -52,7 +52,7 @@ internal sealed class VerdictRecord : IDivisionScoped, IOfEnterprise
     public string? SupersededBy { get; set; }
     public string? SupersededWhy { get; set; }
 
-    /// <summary>On one hour or day. A verdict on what many of them come to has a colon in its factor; it counts none anew.</summary>
+    /// <summary>Whether a verdict is on one hour or day. A verdict on a span of many has a colon in its factor, and does not count any of them anew.</summary>
     public static readonly Expression<Func<VerdictRecord, bool>> IsSingle = v => !EF.Functions.Like(v.Factor, "%:%");
 
     /// <summary>The imported files whose values it judged; an empty id stands for rows that were typed.</summary>
@@ -77,7 +77,7 @@ internal sealed class VerdictRecord : IDivisionScoped, IOfEnterprise
         return [.. json.RootElement.GetProperty("rules").EnumerateArray().Select(rule => rule.GetProperty("digest").GetString()!)];
     }
 
-    /// <summary>The fact that tells of it.</summary>
+    /// <summary>The event that announces this verdict.</summary>
     /// <param name="trigger">Word of the supervision rule that answers it.</param>
     public VerdictReached Reached(string trigger) =>
         new(
@@ -103,7 +103,7 @@ internal sealed class VerdictRecord : IDivisionScoped, IOfEnterprise
     /// <summary>A verdict as it is kept.</summary>
     /// <param name="verdict">The verdict.</param>
     /// <param name="digest">Its digest.</param>
-    /// <param name="outlet">Where it stands.</param>
+    /// <param name="outlet">The outlet that was judged.</param>
     /// <param name="factorName">Chinese name of what was judged.</param>
     /// <param name="at">Beginning of its period.</param>
     /// <param name="colour">Level of the alarm; null for none.</param>

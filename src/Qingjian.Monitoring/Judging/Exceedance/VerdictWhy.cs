@@ -33,7 +33,7 @@ internal sealed record VerdictWhy(
         string Digest
     )
     {
-        /// <summary>It is a setting, for which there is no text.</summary>
+        /// <summary>Whether the rule is a setting, for which there is no source text.</summary>
         public bool Setting { get; init; }
     }
 
@@ -62,7 +62,7 @@ internal sealed record VerdictWhy(
         );
     }
 
-    /// <summary>From the kept canonical form: what was said then, whatever the stores hold now.</summary>
+    /// <summary>Builds the working from the stored canonical form, which shows the verdict as it was then, whatever the stores hold now.</summary>
     public static VerdictWhy Of(VerdictRecord record, Rulebook book, IReadOnlyDictionary<string, RuleConfirmation> confirmations, IReadOnlyList<string> notes)
     {
         using var json = JsonDocument.Parse(record.Canonical);

@@ -7,8 +7,8 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Monitoring.Judging.Exceedance;
 
-/// <summary>Stores what judging came to: packed rows, whole records of what needs attention, evidence, facts and the position
-/// reached, in one transaction. A row that came out as before is left alone, so judging twice changes nothing.</summary>
+/// <summary>Stores the results of judging in one transaction: packed rows, full records of the verdicts that need attention, evidence, events and the position
+/// reached. A row with an unchanged result is left alone, so judging twice changes nothing.</summary>
 internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals live)
 {
     /// <param name="judged">Rows as judged now.</param>
@@ -54,7 +54,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         return changed.Count;
     }
 
-    /// <summary>Takes away the verdicts on periods that have no values any more. Their records stay, superseded by nothing.</summary>
+    /// <summary>Withdraws the verdicts on periods that no longer have values. Their records remain, marked as superseded without a successor.</summary>
     public async Task Withdraw(IReadOnlyList<JudgedRow> rows, string why, CancellationToken ct)
     {
         if (rows.Count == 0)
@@ -146,7 +146,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         }
     }
 
-    // An hour that comes late may lie before one that is known to be within the limit: then its exceedance is over as it is told.
+    // An hour that arrives late may precede one that is already known to be within the limit; its exceedance has then ended as soon as it is announced.
     private async Task<HashSet<(string OutletId, string Factor, int Slot)>> HoursAfter(List<JudgedNow> changed, CancellationToken ct)
     {
         var over = changed.Where(each => each.Row.Period == LimitPeriod.Hour && each.Verdicts.Any(NeedsRecord)).Select(each => each.Row).ToList();
@@ -167,7 +167,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         ];
     }
 
-    // What is no longer judged of a period at all: a gap that was filled, a mark that was withdrawn.
+    // Supersedes the records of a period that have no verdict any more, for example after a gap was filled or a mark was withdrawn.
     private static void Gone(
         JudgedNow each,
         IEnumerable<VerdictRecord> before,
@@ -186,7 +186,7 @@ internal sealed class WriteVerdicts(MonitoringDb db, Rulebook book, LiveSignals 
         }
     }
 
-    // wasOver: the hour before has a record, and a compliant one now ends what it told.
+    // Publishes the events for a verdict. wasOver means that the hour before has a record, so a compliant hour now ends that exceedance.
     private void Tell(AuditRecord audit, Verdict verdict, VerdictRecord? record, VerdictRecord? known, DateTimeOffset at, bool wasOver)
     {
         if (record is not null && book.SupervisionOn(db.Today)?.TriggerOf(verdict) is { } trigger)

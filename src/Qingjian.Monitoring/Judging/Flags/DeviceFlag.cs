@@ -28,7 +28,7 @@ internal sealed class DeviceFlag : IStateful<DeviceFlagState>, IOfEnterprise
     public DateTimeOffset FoundAt { get; init; }
     public StandardFlag? Meaning { get; set; }
 
-    /// <summary>How the engineer knows.</summary>
+    /// <summary>The engineer's basis for the meaning.</summary>
     public string? Basis { get; set; }
 
     /// <summary>The meaning has changed, and not all stored values have been judged by it yet.</summary>

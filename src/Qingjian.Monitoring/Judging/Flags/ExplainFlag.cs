@@ -2,7 +2,7 @@ using Qingjian.Monitoring.Ingestion.Readings;
 
 namespace Qingjian.Monitoring.Judging.Flags;
 
-/// <summary>登记含义: holds for all values of the logger that bear the flag, the stored ones too.</summary>
+/// <summary>登记含义: the meaning applies to all values of the logger that have the flag, including the stored ones.</summary>
 internal sealed class ExplainFlag : EntityAction<DeviceFlag, ExplainFlag.Request>
 {
     internal sealed record Request(

@@ -6,7 +6,7 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Judging.Flags;
 
-/// <summary>Marks the states of p99101 in the last hours for which no hour value came after them, as at a plant that has stopped.</summary>
+/// <summary>Marks the p99101 states of the last hours that no hour value followed, as at a plant that has stopped.</summary>
 [Job("按数采仪上报的工况作标记")]
 internal sealed class FollowStates(MonitoringDb db, IReadingStore store, IStations stations, MarkReportedStates states, JudgingLock judgingLock) : IRecurringJob
 {

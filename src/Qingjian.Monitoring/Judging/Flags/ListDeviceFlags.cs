@@ -2,7 +2,7 @@ using Qingjian.Monitoring.Ingestion.Readings;
 
 namespace Qingjian.Monitoring.Judging.Flags;
 
-/// <summary>An enterprise reads its own too, because its verdicts rest on them.</summary>
+/// <summary>An enterprise can read its own device flags too, because its verdicts rest on them.</summary>
 internal static class ListDeviceFlags
 {
     internal sealed record Row(

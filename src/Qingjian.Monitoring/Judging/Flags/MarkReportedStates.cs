@@ -13,7 +13,7 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
 {
     public const string Maker = "数采仪自动标记";
 
-    /// <summary>For some whole hours of one day. Doing it again adds nothing.</summary>
+    /// <summary>Makes the marks for some whole hours of one day. Repeating the call adds nothing.</summary>
     public async Task Of(Station station, string outletId, DateTimeOffset start, DateTimeOffset end, CancellationToken ct)
     {
         var day = BeijingTime.DayOf(start);
@@ -79,7 +79,8 @@ internal sealed class MarkReportedStates(MonitoringDb db, ReportedStates reporte
             await workflow.Run<WithdrawMark, ReasonRequest>(mark, new(mark.Version, $"设备自定标记“{present.Sent}”的含义已经变更"), ct);
     }
 
-    // The longest event counts for each mark. A state that flickers, or whose hours come out of order, must not get it several times over.
+    // The longest allowed event duration applies to each mark. A state that flickers, or whose hours arrive out of order, must not get that allowance several
+    // times.
     private async Task<bool> RenewsAllowance(Mark mark, Mark? before, MarkDefinition kind, CancellationToken ct)
     {
         if (kind is not { EndsAtEventHours: true, EventHours: { } longest })

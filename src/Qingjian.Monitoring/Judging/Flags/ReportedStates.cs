@@ -9,7 +9,7 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 namespace Qingjian.Monitoring.Judging.Flags;
 
 /// <summary>An operating state as a logger reported it.</summary>
-/// <param name="Value">The value that bore it, which names the packet and its arrival.</param>
+/// <param name="Value">The value that contained it, which identifies the packet and its arrival.</param>
 /// <param name="OneOfSeveral">The logger serves several production units or outlets, and nothing says which belong together.</param>
 internal sealed record ReportedState(FlagMeaning Meaning, FactorReading Value, bool OneOfSeveral = false);
 
@@ -47,7 +47,7 @@ internal sealed class ReportedStates(IReadings readings, FlagMeanings meanings, 
         int Place(DateTimeOffset at) => Math.Clamp((int)(at - start).TotalMinutes, 0, minutes.Length);
     }
 
-    // A mark covers the whole outlet, so one analyser cannot report a state that another denies. One that is out of order says nothing.
+    // A mark covers the whole outlet, so a state counts only if no other analyser contradicts it. An analyser that is out of order is ignored.
     private static ReportedState? InFlags(Reading reading, StationBinding binding)
     {
         var speaking = reading

@@ -8,10 +8,10 @@ namespace Qingjian.Monitoring.Judging.Incineration;
 /// count.</summary>
 internal sealed class ExceedanceDays(MonitoringDb db, ISources sources, JudgeFurnace furnaces)
 {
-    /// <summary>From the first of the month to the end of <paramref name="day"/>.</summary>
+    /// <summary>Counts the days from the first of the month to the end of <paramref name="day"/>.</summary>
     public async Task<int> Through(string enterpriseId, DateOnly day, CancellationToken ct) => (await In(enterpriseId, day, ct)).Count;
 
-    /// <summary>Those from the first of the month on.</summary>
+    /// <summary>Lists the days from the first of the month to the given day.</summary>
     public async Task<List<DateOnly>> In(string enterpriseId, DateOnly day, CancellationToken ct)
     {
         var (from, to) = (BeijingTime.StartOf(new(day.Year, day.Month, 1)), BeijingTime.StartOf(day.AddDays(1)));

@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Judging.Incineration;
 
-/// <summary>焚烧炉: what is set for the furnace behind an outlet. Whether there is one, the standard of the outlet says.</summary>
+/// <summary>焚烧炉: the settings of the furnace behind an outlet. The outlet's standard determines whether it has a furnace.</summary>
 internal sealed class Furnace : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string OutletId { get; init; }
@@ -11,7 +11,7 @@ internal sealed class Furnace : IDivisionScoped, IOfEnterprise, IVersioned
     /// <summary>Probes that are built in but not used for the furnace temperature, as HJ 212 codes.</summary>
     public IReadOnlyList<string> SpareProbes { get; set; } = [];
 
-    /// <summary>On the public display.</summary>
+    /// <summary>Whether the furnace is shown on the public display.</summary>
     public bool Shown { get; set; } = true;
     public long Version { get; set; }
 

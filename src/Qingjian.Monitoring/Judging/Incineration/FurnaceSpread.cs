@@ -6,8 +6,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Incineration;
 
-/// <summary>How far a mark of a furnace, or an hour that came late, reaches: accounts are used in order of time, so that hours of the rest of the year may come
-/// out differently, and every later day of its quarter counts the hours without data (articles 10 to 12).</summary>
+/// <summary>Finds the days and hours that a mark of a furnace, or a late hour, affects. Accounts are used in order of time, so hours in the rest of the year
+/// may come out differently, and every later day of the quarter counts the hours without data (articles 10 to 12).</summary>
 internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurnace furnaces, FurnaceYears years)
 {
     /// <summary>Days to judge anew with the hours of each that differ; empty for an outlet without furnace.</summary>
@@ -66,7 +66,7 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
         return found;
     }
 
-    // Whether an hour uses an account hangs on its dust; then every marked hour after it may find the account fuller or emptier.
+    // Whether an hour uses an account depends on its particulate value, so a change may alter the account's balance for every marked hour after it.
     private async Task<List<DateTime>> Dependent(
         string outlet,
         List<DateTime> changed,
@@ -91,7 +91,7 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
         var (from, to) = (BeijingTime.StartOf(new(end.Year, 1, 1)), BeijingTime.StartOf(end.AddDays(1)));
         var near = await db.Marks.AsNoTracking().Where(each => each.OutletId == mark.OutletId && each.FromAt < to && each.ToAt > from).ToListAsync(ct);
         var now = near.FindAll(each => each.State == MarkState.Standing);
-        // A change ends one mark and begins another at once: before it the earlier stood alone.
+        // A change ends one mark and begins another at once: before the change only the earlier mark was in force.
         var before =
             mark.State == MarkState.Standing
                 ? now.FindAll(each => each.Id != mark.Id).Concat(near.FindAll(each => each.Id == mark.Replaces && each.State == MarkState.Replaced))
@@ -108,7 +108,7 @@ internal sealed class FurnaceSpread(MonitoringDb db, ISources sources, JudgeFurn
             hours.Add(hour.Hour);
     }
 
-    // The day and the later ones of its quarter; where one is there already, those after it are too.
+    // Adds the day and the later days of its quarter. It stops at a day that is already listed, since the days after that are too.
     private static void AddDays(SortedDictionary<DateOnly, HashSet<int>> days, DateOnly day, DateOnly last)
     {
         var quarterEnd = CaptureRate.QuarterOf(day.ToDateTime(TimeOnly.MinValue)).AddMonths(3).AddDays(-1);

@@ -6,7 +6,7 @@ using Qingjian.Monitoring.Judging.Marks;
 
 namespace Qingjian.Monitoring.Judging.Incineration;
 
-/// <summary>Reckons the hours and accounts of a furnace from its marks and its hourly particulate means, from the beginning of the year to the end of a
+/// <summary>Calculates the hours and accounts of a furnace from its marks and its hourly particulate means, from the beginning of the year to the end of a
 /// day.</summary>
 internal sealed class FurnaceYears(MonitoringDb db, ReadSource read)
 {
@@ -24,7 +24,7 @@ internal sealed class FurnaceYears(MonitoringDb db, ReadSource read)
         return Of(outletId, marks, catalogue, rule, day);
     }
 
-    /// <summary>The same from marks at hand.</summary>
+    /// <summary>Calculates the year from marks that are already loaded.</summary>
     public FurnaceYear Of(string outletId, IEnumerable<Mark> marks, MarkCatalogue catalogue, IncinerationRule rule, DateOnly day)
     {
         var (first, end) = (new DateTime(day.Year, 1, 1), day.AddDays(1).ToDateTime(TimeOnly.MinValue));
@@ -41,7 +41,7 @@ internal sealed class FurnaceYears(MonitoringDb db, ReadSource read)
         return FurnaceYear.Of(placed, hour => dust.TryGetValue(hour, out var value) ? value : null, rule);
     }
 
-    // Only the hours of marks whose exemption hangs on it: at most some sixty a year.
+    // Reads only the hours of marks whose exemption depends on the particulate value: at most some sixty a year.
     private Dictionary<DateTime, decimal> Dust(string outletId, List<FurnaceMark> marks, IncinerationRule rule)
     {
         var found = new Dictionary<DateTime, decimal>();

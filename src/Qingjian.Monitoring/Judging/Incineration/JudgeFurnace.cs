@@ -11,13 +11,14 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Incineration;
 
-/// <summary>Articles 7, 11 and 12 of Order No. 10 for the furnace behind an outlet and one day. From the same readings and marks always the same.</summary>
+/// <summary>Applies articles 7, 11 and 12 of Order No. 10 to the furnace behind an outlet for one day. The same readings and marks always give the same
+/// result.</summary>
 internal sealed class JudgeFurnace(MonitoringDb db, Rulebook book, FurnaceYears years, FurnaceSlots slots, ReadSource read, ReadOutages outages)
 {
     /// <summary>The rule of the furnace behind an outlet, with its marks; null when there is none.</summary>
     public (MarkCatalogue Catalogue, IncinerationRule Rule)? RuleOf(OutletDuties duties) => RuleOf(duties, book, duties.Day);
 
-    /// <summary>The same by another book, as it stands on another day.</summary>
+    /// <summary>Finds the rule of the furnace in another book, as in force on another day.</summary>
     public static (MarkCatalogue Catalogue, IncinerationRule Rule)? RuleOf(OutletDuties duties, Rulebook by, DateOnly rulesOf) =>
         by.MarksOn([.. duties.Standards.Select(standard => standard.StandardNo)], rulesOf) is { Incineration: { } kind } catalogue
         && by.IncinerationOn(kind, rulesOf) is { } rule

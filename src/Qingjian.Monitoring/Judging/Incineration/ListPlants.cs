@@ -56,7 +56,7 @@ internal static class ListPlants
 
     public static void Map(RouteGroupBuilder incineration) => Definition.Map(incineration, "/plants");
 
-    // It cuts the page itself, because equal plants stand by their conditions, then by their names.
+    // Does its own paging, because plants with equal values are ordered by their conditions, then by their names.
     private static async Task<Page<Row>> Found(
         ListQuery query,
         WatchPlant watch,

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Judging.Incineration;
 
 /// <summary>A plant with its furnaces at a moment.</summary>
 /// <param name="ExceedanceDays">Days of this month on which any furnace exceeded a day limit.</param>
-/// <param name="ExceedanceDaysLimit">From how many on production is restricted; null where there is no such rule.</param>
+/// <param name="ExceedanceDaysLimit">The number of such days from which production is restricted; null where there is no such rule.</param>
 internal sealed record PlantView(
     string EnterpriseId,
     string EnterpriseName,
@@ -23,7 +23,7 @@ internal sealed record PlantView(
     /// <param name="Temperatures">The 288 five-minute means; null where missing.</param>
     /// <param name="Slots">One letter each: o in order, l low, f low under a mark, m missing, - not yet.</param>
     /// <param name="Low">Slots that count under article 11.</param>
-    /// <param name="Allowed">How many are no violation.</param>
+    /// <param name="Allowed">How many low slots are allowed without a violation.</param>
     /// <param name="Condition">The condition marked now, else 正常运行.</param>
     internal sealed record FurnaceView(
         string OutletId,

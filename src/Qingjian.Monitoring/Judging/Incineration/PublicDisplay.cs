@@ -4,7 +4,7 @@ using Qingjian.Registry.Contract;
 namespace Qingjian.Monitoring.Judging.Incineration;
 
 /// <summary>树: what a plant shows the public. Hour and day means with their limits and the furnace temperature, of furnaces that are set to be shown; nothing
-/// else leaves. Worked out at most once a minute, so that the public cannot load the house.</summary>
+/// else is disclosed. Computed at most once a minute, so that the public cannot overload the server.</summary>
 internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider clock)
 {
     private readonly MinuteCache<PublicPlant?> plants = new(clock);
@@ -64,7 +64,7 @@ internal sealed class PublicDisplay(IServiceScopeFactory scopes, TimeProvider cl
         ];
     }
 
-    // Only plants of the list are looked up and kept: any other id costs nothing.
+    // Only plants on the list are looked up and cached, so any other id costs nothing.
     private async Task<Outcome<PublicPlant>> Plant(string id, CancellationToken ct) =>
         (await names.Of(() => Gather(ct), ct)).Any(name => name.Id == id) && await plants.Of(id, () => Look(id, clock.GetUtcNow(), ct), ct) is { } plant
             ? plant

@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Judging.Marks;
 
-/// <summary>采纳: an officer accepts a mark that waits, or that the data speak against. It takes the place of the one it was made for.</summary>
+/// <summary>采纳: an officer accepts a mark that awaits review, or that the data contradict. It replaces the mark that it was made to change.</summary>
 internal sealed class AcceptMark(MonitoringDb db) : EntityAction<Mark, ReasonRequest>
 {
     public override Task<Refusal?> Guard(Mark entity, UnitOfWork work) =>
@@ -9,7 +9,7 @@ internal sealed class AcceptMark(MonitoringDb db) : EntityAction<Mark, ReasonReq
     public override async Task<Refusal?> Execute(Mark entity, ReasonRequest request, UnitOfWork work)
     {
         (entity.ReviewedAt, entity.ReviewReason, entity.AcceptedBy, entity.AcceptedAt) = (work.Now, work.Audit.Reason, work.Caller.Name, work.Now);
-        // A reviewed mark can do more than one that only stands, so it is told even when it stood.
+        // A reviewed mark can have more effect than one that merely stands, so the event is published even if the mark already stood.
         work.AddHistory($"采纳标记“{entity.Name}” {entity.Span}").AddEvidenceDetail(entity.Kept()).Stands(entity);
         return entity.Replaces is { } id && await db.Marks.FirstOrDefaultAsync(mark => mark.Id == id, work.Cancellation) is { State: MarkState.Standing } earlier
             ? await work.RunAction<Mark, GiveWay, GiveWay.To>(earlier, new(entity))

@@ -36,7 +36,7 @@ internal sealed class ChangeMark(OutletMarks outlets, PlaceMark place) : EntityA
         if (now.State == MarkState.Standing)
             work.Stands(now);
         outlets.Events(work.Audit, now, outlet);
-        // What had no effect yet gives way at once; what has, only to one that takes effect.
+        // A mark without effect yet is replaced at once; a mark in effect is replaced only by one that takes effect.
         if (entity.State == MarkState.Standing && now.State != MarkState.Standing)
             work.AddHistory($"修改为{after}待审核，审核前原标记继续有效");
         else
@@ -47,7 +47,7 @@ internal sealed class ChangeMark(OutletMarks outlets, PlaceMark place) : EntityA
         return null;
     }
 
-    /// <summary>The mark that stands or waits in place of it.</summary>
+    /// <summary>Returns the new mark that stands or waits in place of the changed one.</summary>
     public static async Task<MakeMark.Made> Answer(Mark entity, UnitOfWork work)
     {
         var now = work.Created.OfType<Mark>().Single();

@@ -2,8 +2,8 @@ using Qingjian.Judgement;
 
 namespace Qingjian.Monitoring.Judging.Marks;
 
-/// <summary>Holds recent marks against the data again: what a mark covers often arrives only after it was made. A doubt found later takes no effect away;
-/// it puts the mark before an officer.</summary>
+/// <summary>Compares recent marks with the data again, because the data that a mark covers often arrive only after it was made. A doubt found later does not
+/// remove the mark's effect; it puts the mark before an officer.</summary>
 [Job("标记与数据复核")]
 internal sealed class CheckMarks(MonitoringDb db, OutletMarks outlets, Rulebook book, Workflow<Mark> workflow) : IRecurringJob
 {
@@ -32,7 +32,7 @@ internal sealed class CheckMarks(MonitoringDb db, OutletMarks outlets, Rulebook 
             var doubts = await outlets.Doubts(mark, outlet, ct);
             mark.LookedAt = now;
             var more = doubts.Where(doubt => mark.Doubts.All(known => known.Code != doubt.Code)).ToList();
-            // What was pointed out stays pointed out, also when late data seem to heal it: an officer judges that.
+            // A doubt once raised stays, even when late data seem to resolve it: an officer judges that.
             if (more.Count == 0)
             {
                 db.Entry(mark).State = EntityState.Unchanged;

@@ -8,14 +8,14 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Judging.Marks;
 
-/// <summary>标记超时: whether the gaps of a day were marked and its marks made in time, once the time limit is over. From the same data and marks always the
-/// same.</summary>
+/// <summary>标记超时: judges whether the gaps of a day were marked and its marks made in time, once the time limit is over. The same data and marks always give the
+/// same result.</summary>
 internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours gather, IReadings readings, ReadOutages outages)
 {
     /// <summary>An outlet that has sent nothing for so many days is not connected: no gap of a day is looked for.</summary>
     public const int ConnectedDays = 7;
 
-    /// <summary>The marks of some outlets over a day, asked for once.</summary>
+    /// <summary>Loads the marks of some outlets for a day in one query, and returns a function that judges one outlet.</summary>
     public async Task<Func<OutletLaw, IReadOnlyDictionary<string, List<HourValue>>, IReadOnlyList<Verdict>>> Over(
         IReadOnlyCollection<string> outlets,
         DateOnly day,
@@ -46,7 +46,7 @@ internal sealed class JudgeMarking(MonitoringDb db, Rulebook book, GatherHours g
             || BeijingTime.ClockOf(db.Now) <= catalogue.DueFor(day)
         )
             return [];
-        // What an export lacks is no gap of the plant.
+        // Hours missing from an imported export file are not gaps of the plant.
         var gaps = hours.Values.Any(list => list.Exists(hour => hour.File is null)) || Connected(outlet, day) ? Gaps(law, hours, excused) : [];
         var timed = marks.Select(mark => new TimedMark(
             mark.Name,

@@ -4,7 +4,7 @@ using Qingjian.Judgement.Marks;
 
 namespace Qingjian.Monitoring.Judging.Marks;
 
-/// <summary>A mark over a stretch of time as it holds.</summary>
+/// <summary>A mark over the stretch of time in which it is in force.</summary>
 /// <param name="Mark">The mark, or the piece of it that holds.</param>
 /// <param name="Name">Chinese.</param>
 /// <param name="Effect">What it does.</param>
@@ -14,12 +14,12 @@ internal sealed record LaidMark(PlacedMark Mark, string Name, MarkEffect Effect,
     public bool Covers(string factor) => Mark.Covers(factor) && (Only.Count == 0 || Only.Contains(factor));
 }
 
-/// <summary>The marks of one outlet as they lie over a day.</summary>
-/// <param name="Marks">Those whose effect does not hang on an account.</param>
+/// <summary>The marks of one outlet that apply to a day.</summary>
+/// <param name="Marks">The marks whose effect does not depend on an account.</param>
 /// <param name="Furnace">The hours and accounts of an incinerator; null elsewhere.</param>
-/// <param name="LeftOut">Device marks of a furnace by which hours are left out, to tell whose factor they speak of.</param>
+/// <param name="LeftOut">The device marks of a furnace that exclude hours; they show which factors are affected.</param>
 /// <param name="Latest">When the last of them began to take effect.</param>
-/// <param name="AsOf">The same without marks that took effect after an instant.</param>
+/// <param name="AsOf">Returns these marks without those that took effect after an instant.</param>
 internal sealed record LaidMarks(
     IReadOnlyList<LaidMark> Marks,
     FurnaceYear? Furnace,
@@ -30,7 +30,7 @@ internal sealed record LaidMarks(
 {
     public static LaidMarks None { get; } = new([], null, [], DateTimeOffset.MinValue, static _ => None!);
 
-    /// <summary>What lies over one hour of one factor.</summary>
+    /// <summary>The marks that cover one hour of one factor.</summary>
     public IReadOnlyList<HourMark> Over(string factor, DateTime hour)
     {
         if (Marks.Count == 0 && Furnace is null)

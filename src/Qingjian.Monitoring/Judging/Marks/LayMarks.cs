@@ -7,15 +7,15 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Marks;
 
-/// <summary>Lays the marks that hold over the hours to be judged: one condition at a time, allowances kept, an incinerator's accounts reckoned from the
-/// beginning of the year.</summary>
+/// <summary>Applies the marks in force to the hours to be judged: one condition at a time, within the allowances, with an incinerator's accounts calculated
+/// from the beginning of the year.</summary>
 internal sealed class LayMarks(MonitoringDb db, Rulebook book, ISources sources, FurnaceYears furnaces, LayOutOfControl control)
 {
     /// <summary>By outlet; an outlet without a mark on the day is left out.</summary>
     public Task<Dictionary<string, LaidMarks>> Over(IReadOnlyCollection<string> outlets, DateOnly day, CancellationToken ct) =>
         Over(outlets, day, book, day, ct);
 
-    /// <summary>The same by the rules of another book, as they stand on another day.</summary>
+    /// <summary>Applies the marks by the rules of another book, as in force on another day.</summary>
     public async Task<Dictionary<string, LaidMarks>> Over(
         IReadOnlyCollection<string> outlets,
         DateOnly day,
@@ -58,7 +58,7 @@ internal sealed class LayMarks(MonitoringDb db, Rulebook book, ISources sources,
         return rule is null ? Plain(marks, catalogue) : Furnace(outletId, marks, catalogue, rule, day);
     }
 
-    // What the incineration rule knows goes through its accounts; other device marks act as everywhere.
+    // Marks that the incineration rule defines go through its accounts; other device marks act as they do everywhere.
     private LaidMarks Furnace(string outletId, List<Mark> marks, MarkCatalogue catalogue, IncinerationRule rule, DateOnly day)
     {
         var own = marks.Where(mark => FurnaceYears.CodeOf(catalogue, mark.Kind) is not { } code || rule.Kind(code) is null).ToList();

@@ -5,14 +5,14 @@ using Qingjian.Judgement.Marks;
 
 namespace Qingjian.Monitoring.Judging.Marks;
 
-/// <summary>The marks of the caller's area or enterprise: those that wait for an officer first to be found.</summary>
+/// <summary>The marks of the caller's area or enterprise, with a tab for those that wait for an officer.</summary>
 internal static class ListMarks
 {
     /// <param name="Industry">Industry code.</param>
     /// <param name="Kind">Code of the kind.</param>
     /// <param name="Level">source or device.</param>
     /// <param name="Late">Only late ones.</param>
-    /// <param name="Doubtful">Only those the data or other marks speak against.</param>
+    /// <param name="Doubtful">Only those that the data or other marks contradict.</param>
     /// <param name="EnterpriseId">One enterprise.</param>
     /// <param name="OutletId">One outlet.</param>
     internal sealed record Filter(

@@ -1,6 +1,7 @@
 namespace Qingjian.Monitoring.Judging.Marks;
 
-/// <summary>标记: the enterprise, by the desk or by its own system, says what a stretch of time was. In time and undisputed it takes effect at once.</summary>
+/// <summary>标记: the enterprise, on the marking page or through its own system, says what a stretch of time was. A mark that is in time and undisputed takes
+/// effect at once.</summary>
 internal static class MakeMark
 {
     /// <param name="OutletId">Outlet; or give the MN.</param>

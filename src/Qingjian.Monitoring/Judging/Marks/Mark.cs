@@ -3,8 +3,9 @@ using Qingjian.Judgement.Marks;
 
 namespace Qingjian.Monitoring.Judging.Marks;
 
-/// <summary>标记: an enterprise's statement about a stretch of time, made on the desk, by its own system, or in an answer to an order. Its words never change;
-/// a change is a further mark in place of it. Only one that a logger reports grows, for as long as the logger goes on reporting the state.</summary>
+/// <summary>标记: an enterprise's statement about a stretch of time, made on the marking page, through its own system, or in an answer to an order. Its content
+/// never changes; a change is a further mark that replaces it. Only a mark that a logger reports grows, for as long as the logger goes on reporting the
+/// state.</summary>
 [SearchIndex(nameof(EnterpriseName), nameof(OutletName), nameof(Name), nameof(Note))]
 internal sealed class Mark : IStateful<MarkState>, IOfEnterprise, ISequenced
 {
@@ -56,23 +57,23 @@ internal sealed class Mark : IStateful<MarkState>, IOfEnterprise, ISequenced
     /// <summary>One of the doubts waits for a person.</summary>
     public bool Doubtful { get; set; }
 
-    /// <summary>Since when it takes effect; the moment it was made while it has none.</summary>
+    /// <summary>When the mark took effect; while it has no effect, the moment it was made.</summary>
     public DateTimeOffset AcceptedAt { get; set; }
 
-    /// <summary>Officer who decided; empty when nobody had to.</summary>
+    /// <summary>The officer who decided; empty when no decision was needed.</summary>
     public string AcceptedBy { get; set; } = "";
     public DateTimeOffset? ReviewedAt { get; set; }
     public string? ReviewReason { get; set; }
     public DateTimeOffset? EndedAt { get; set; }
 
-    /// <summary>When it was last held against the data.</summary>
+    /// <summary>When the mark was last compared with the data.</summary>
     public DateTimeOffset LookedAt { get; set; } = DateTimeOffset.UnixEpoch;
     public long Version { get; set; }
 
-    /// <summary>Waits for an officer: it has no effect yet, or it has and the data speak against it.</summary>
+    /// <summary>The mark waits for an officer: it has no effect yet, or it has and the data contradict it.</summary>
     public bool WantsReview => State == MarkState.Waiting || (State == MarkState.Standing && Doubtful && ReviewedAt is null);
 
-    /// <summary>On the time line of its outlet.</summary>
+    /// <summary>The mark as placed on the time axis of its outlet.</summary>
     public PlacedMark Placed =>
         new(Id, Kind, BeijingTime.ClockOf(FromAt), BeijingTime.ClockOf(ToAt), BeijingTime.ClockOf(MadeAt))
         {

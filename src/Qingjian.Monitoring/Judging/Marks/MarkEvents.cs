@@ -5,14 +5,14 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Judging.Marks;
 
-/// <summary>What the supervision rules hear of a mark: that it does not fit the data or the marks beside it, and that a fault lasts long.</summary>
+/// <summary>The events that a mark raises for the supervision rules: it does not fit the data or the neighbouring marks, or a fault lasts long.</summary>
 internal static class MarkEvents
 {
     /// <summary>Kinds whose length the supervision rules warn of (事故、故障时长).</summary>
     private static readonly string[] Faults = ["fault", "accident", "device-fault"];
 
-    /// <summary>Tells doubts about a mark, each once: what burns while it is said to be out, a fault at the very moment of a forecast, maintenance that ends as
-    /// values fall.</summary>
+    /// <summary>Publishes each doubt about a mark once: for example, burning while the fire is marked as out, a fault at the very moment of a forecast, or
+    /// maintenance that ends as values fall.</summary>
     public static AuditRecord Doubted(this AuditRecord audit, Mark mark, IEnumerable<MarkDoubt> doubts, DateTimeOffset now, Trust trust, TriggerRule? triggers)
     {
         foreach (var doubt in doubts)
@@ -31,8 +31,8 @@ internal static class MarkEvents
         return audit;
     }
 
-    /// <summary>Tells that a fault or accident comes near to the longest time that its kind may last.</summary>
-    /// <param name="audit">The act that makes or changes the mark.</param>
+    /// <summary>Publishes a warning that a fault or accident is nearing the longest time that its kind may last.</summary>
+    /// <param name="audit">The audit record of the action that makes or changes the mark.</param>
     /// <param name="mark">The mark.</param>
     /// <param name="longest">Hours that one event may last.</param>
     /// <param name="share">Share of it from which the plant is warned.</param>
@@ -51,7 +51,7 @@ internal static class MarkEvents
         return audit.Publish(lasting with { Value = hours, Limit = max.ToString("0.#", CultureInfo.InvariantCulture), Unit = "小时" });
     }
 
-    // The day of the mark; until now, for it is now that it was found.
+    // The event has the day of the mark, and lasts at least until now, because the problem was found now.
     private static SupervisionEvent Event(string id, string trigger, Mark mark, DateTimeOffset now, Trust trust, string colour, string sentence) =>
         new(id, trigger, mark.OutletId, "", "标记", mark.FromAt, now > mark.ToAt ? now : mark.ToAt, sentence, colour, trust.Word());
 }

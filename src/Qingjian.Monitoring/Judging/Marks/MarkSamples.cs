@@ -16,7 +16,7 @@ internal sealed class MarkSamples(ReadSource read, Rulebook book)
         Furnace = "a01901";
     private static readonly string[] Flows = ["a00000", "w00000"];
 
-    /// <summary>Doubts of one mark against the data that are here by now.</summary>
+    /// <summary>Finds the doubts about one mark by comparing it with the data received so far.</summary>
     public IReadOnlyList<MarkDoubt> Against(Mark mark, MarkDefinition kind, OutletDuties duties, MarkChecks checks)
     {
         if (read.Find(mark.OutletId, null) is not { } source)
@@ -26,7 +26,7 @@ internal sealed class MarkSamples(ReadSource read, Rulebook book)
         return Contradictions.Of(placed, kind, Samples(source, mark.FromAt, mark.ToAt), UsualFlow(source, mark.FromAt, checks.UsualDays), factors, checks);
     }
 
-    // Minutes where there are any, else hours.
+    // Uses minute values where there are any, otherwise hour values.
     private List<MarkSample> Samples(ReadSource.Source source, DateTimeOffset from, DateTimeOffset to)
     {
         foreach (var kind in (PeriodKind[])[PeriodKind.Minute, PeriodKind.Hour])

@@ -27,10 +27,10 @@ internal enum MarkState
     Replaced,
 }
 
-/// <summary>The life of a mark.</summary>
+/// <summary>The state machine of a mark.</summary>
 internal static class MarkStateMachine
 {
-    /// <summary>Its acts.</summary>
+    /// <summary>The actions on a mark.</summary>
     public static readonly StateMachine<Mark, MarkState> Table = new StateMachine<Mark, MarkState>("mark", "标记", refusal: "mark-act-not-allowed")
         .UserAction<ChangeMark, ChangeMark.Request, MakeMark.Made>("change", "修改", Permission.MarkData, From(MarkState.Standing, Waiting).Or(Replaced), ChangeMark.Answer)
         .UserAction<WithdrawMark, ReasonRequest>("withdraw", "撤回", Permission.MarkData, From(MarkState.Standing, Waiting).To(Withdrawn))
@@ -44,7 +44,7 @@ internal static class MarkStateMachine
             mark.OrderId.Length == 0 ? null : Refusal.Of("mark-of-order", "这项标记是随督办反馈作出并经核查采纳的，不能自行修改；有异议请联系核查人员。")
         );
 
-    /// <summary>What the log keeps of the mark with each line.</summary>
+    /// <summary>The details of the mark that the evidence log stores with each entry.</summary>
     public static object Kept(this Mark mark) =>
         new
         {
@@ -56,10 +56,10 @@ internal static class MarkStateMachine
             mark.Late,
         };
 
-    /// <summary>From now on it takes effect.</summary>
+    /// <summary>Publishes that the mark takes effect from now on.</summary>
     public static UnitOfWork Stands(this UnitOfWork work, Mark mark) => work.Publish(new MarkAccepted(mark.Id, mark.OutletId, mark.FromAt, mark.ToAt));
 
-    /// <summary>It ends now; where it took effect, its hours are judged anew.</summary>
+    /// <summary>Ends the mark now; if it was in effect, its hours are judged anew.</summary>
     public static UnitOfWork Ends(this UnitOfWork work, Mark mark)
     {
         mark.EndedAt = work.Now;

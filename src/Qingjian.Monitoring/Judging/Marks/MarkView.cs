@@ -80,7 +80,7 @@ internal sealed record MarkView(
             next
         );
 
-    /// <summary>Several with what the caller may do with each.</summary>
+    /// <summary>Builds the views of several marks, with the actions that the caller may take on each.</summary>
     public static async Task<IReadOnlyList<MarkView>> Of(IEnumerable<Mark> marks, Workflow<Mark> workflow, CancellationToken ct)
     {
         var views = new List<MarkView>();

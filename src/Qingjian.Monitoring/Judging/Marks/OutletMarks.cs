@@ -20,7 +20,7 @@ internal sealed record MarkedOutlet(OutletDuties Duties, MarkCatalogue Catalogue
 /// <summary>Finds outlets and their marks for the present caller.</summary>
 internal sealed class OutletMarks(MonitoringDb db, Rulebook book, ISources sources, VisibleStations stations, MarkSamples samples, FurnaceYears furnaces)
 {
-    /// <summary>An outlet by id, or by the MN of the logger that speaks for it; null when missing or foreign.</summary>
+    /// <summary>Finds an outlet by id, or by the MN of the logger that reports for it; null when it is missing or the caller may not see it.</summary>
     public async Task<MarkedOutlet?> Find(string? outletId, string? mn, DateOnly day, CancellationToken ct)
     {
         if (string.IsNullOrEmpty(outletId) && !string.IsNullOrEmpty(mn))
@@ -30,10 +30,10 @@ internal sealed class OutletMarks(MonitoringDb db, Rulebook book, ISources sourc
         return Of(duties) is { } catalogue ? new(duties, catalogue) : null;
     }
 
-    /// <summary>The marks an outlet may be given on the day of its duties.</summary>
+    /// <summary>The catalogue of marks that an outlet may be given on the day of the given monitoring duties.</summary>
     public MarkCatalogue? Of(OutletDuties duties) => book.MarksOn([.. duties.Standards.Select(standard => standard.StandardNo)], duties.Day);
 
-    /// <summary>Marks that take effect, touching a stretch.</summary>
+    /// <summary>The marks in effect that overlap a stretch of time.</summary>
     public Task<List<Mark>> Standing(string outletId, DateTimeOffset from, DateTimeOffset to, CancellationToken ct) =>
         db
             .Marks.Where(mark => mark.OutletId == outletId && mark.State == MarkState.Standing && mark.FromAt < to && mark.ToAt > from)
@@ -47,7 +47,7 @@ internal sealed class OutletMarks(MonitoringDb db, Rulebook book, ISources sourc
             each.Kind == mark.Kind && each.Id != mark.Replaces
         );
 
-    /// <summary>What does not fit about a mark: among the others, and against the data that are here.</summary>
+    /// <summary>Finds the doubts about a mark by comparing it with the other marks and with the data received.</summary>
     public async Task<IReadOnlyList<MarkDoubt>> Doubts(Mark mark, MarkedOutlet outlet, CancellationToken ct)
     {
         if (book.MarkChecksOn(BeijingTime.DayOf(mark.FromAt)) is not { } checks || outlet.Catalogue.Find(mark.Kind) is not { } kind)
@@ -80,7 +80,7 @@ internal sealed class OutletMarks(MonitoringDb db, Rulebook book, ISources sourc
         return FullQuota.Of(mark.Placed, Year(others), Year([.. others, mark]), checks) is { } doubt ? [doubt] : [];
     }
 
-    /// <summary>What the supervision rules hear of a mark that was made or changed now.</summary>
+    /// <summary>Publishes the supervision events for a mark that was just made or changed.</summary>
     public AuditRecord Events(AuditRecord audit, Mark mark, MarkedOutlet outlet)
     {
         var kind = outlet.Catalogue.Find(mark.Kind);

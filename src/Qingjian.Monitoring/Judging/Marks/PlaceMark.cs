@@ -28,11 +28,12 @@ internal sealed record MarkWish(
     }
 }
 
-/// <summary>Turns what is wished into marks: refuses the impossible, parts late from timely, looks for doubts, decides what takes effect at once.</summary>
+/// <summary>Turns a request into marks: refuses what is impossible, splits the late part from the timely part, looks for doubts and decides what takes effect
+/// at once.</summary>
 internal sealed class PlaceMark(MonitoringDb db, Rulebook book, OutletMarks marks, FileStore files)
 {
-    /// <summary>The new rows, added to the context and not committed. A change is never parted: late in one part it waits as a whole.</summary>
-    /// <param name="outlet">Where.</param>
+    /// <summary>Returns the new marks, added to the context but not committed. A change is never split: if one part is late, the whole change waits.</summary>
+    /// <param name="outlet">The outlet to be marked.</param>
     /// <param name="wish">What is asked for.</param>
     /// <param name="clientKey">The plant system's own id.</param>
     /// <param name="before">The mark this one is to stand in place of.</param>

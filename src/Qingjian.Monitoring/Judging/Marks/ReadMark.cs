@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Judging.Marks;
 
-/// <summary>One mark with its proof, its doubts and its history, that of the marks it came from included.</summary>
+/// <summary>One mark with its proof, its doubts and its history, including the history of the marks that it replaced.</summary>
 internal static class ReadMark
 {
     internal sealed record FileLine(string Id, string Name, string Type, long Size);

@@ -33,7 +33,7 @@ internal static class ShowDesk
     );
 
     /// <param name="DueAt">Until when the day is marked in time.</param>
-    /// <param name="Late">That is past.</param>
+    /// <param name="Late">Whether that deadline has passed.</param>
     /// <param name="LatestAt">How far a mark may reach now.</param>
     [StableSchema("MarkingDay")]
     internal sealed record Desk(

@@ -40,7 +40,7 @@ internal sealed class DueChecksInbox(MonitoringDb db, Rulebook book, ISources so
         return new([.. items.Take(max)], items.Count);
     }
 
-    // Leaves in the database the passed checks for which today's rule sets no interval, or whose line is not to appear yet.
+    // Filters out, in the database, the passed checks for which today's rule sets no interval, or whose line is not to appear yet.
     private IQueryable<QualityCheck> MayBeDue(IQueryable<QualityCheck> checks)
     {
         foreach (var medium in new[] { Medium.Water, Medium.Air })

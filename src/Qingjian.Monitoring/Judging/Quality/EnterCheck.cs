@@ -131,7 +131,7 @@ internal sealed class EnterCheck(MonitoringDb db, ISources sources, Rulebook boo
         );
     }
 
-    /// <summary>Pure: what is wrong; null when nothing is.</summary>
+    /// <summary>Pure: returns what is wrong with the request, or null.</summary>
     internal static Refusal? Fault(
         Request request,
         OutletDuties duties,

@@ -7,16 +7,16 @@ using Medium = Qingjian.Vocabulary.Medium;
 
 namespace Qingjian.Monitoring.Judging.Quality;
 
-/// <summary>Lays the periods out of control over the hours to be judged, beside the marks.</summary>
+/// <summary>Applies the out-of-control periods to the hours to be judged, alongside the marks.</summary>
 internal sealed class LayOutOfControl(MonitoringDb db, Rulebook book)
 {
     /// <summary>Name of the period among the marks of an hour.</summary>
     public const string Name = "失控时段";
 
-    // The longest time between checks, and as much again: an older one bears on nothing.
+    // Twice the longest time between checks: an older check has no effect.
     public const int HistoryDays = 400;
 
-    /// <summary>Adds the periods of a day to what lies over it, by the rules of a book as they stand on a day.</summary>
+    /// <summary>Adds the periods of a day to the marks that cover it, by the rules of a book as in force on a given day.</summary>
     public async Task Over(
         Dictionary<string, LaidMarks> laid,
         IReadOnlyCollection<string> outlets,
@@ -27,7 +27,7 @@ internal sealed class LayOutOfControl(MonitoringDb db, Rulebook book)
     )
     {
         var (from, to) = (BeijingTime.StartOf(day.AddDays(-HistoryDays)), BeijingTime.StartOf(day.AddDays(1)));
-        // Water reaches back to the last passed check: a later failure may cover this day.
+        // For water a period reaches back to the last passed check, so a later failure may cover this day.
         var checks = await db.Set<QualityCheck>()
             .AsNoTracking()
             .Where(check =>
@@ -51,7 +51,7 @@ internal sealed class LayOutOfControl(MonitoringDb db, Rulebook book)
     private static LaidMarks With(LaidMarks? before, List<QualityCheck> checks, InstrumentRule rule, DateOnly day)
     {
         var (start, end) = (day.ToDateTime(TimeOnly.MinValue), day.AddDays(1).ToDateTime(TimeOnly.MinValue));
-        // What was found after the day may reach back over it; what was due and missed is known as the day ends.
+        // A check made after the day may reach back over it; a check that was due and missed is known when the day ends.
         var until = checks.Max(check => check.Check.At) is var last && last > end ? last : end;
         var pieces = OutOfControlPeriods
             .Of(checks.Select(check => check.Check), until, rule)

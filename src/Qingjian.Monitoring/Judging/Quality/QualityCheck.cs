@@ -40,7 +40,7 @@ internal sealed class QualityCheck : IStateful<QualityState>, IOfEnterprise
     /// <summary>Chinese: the gravest figure.</summary>
     public required string Say { get; init; }
 
-    /// <summary>Digest of the law file it was held against.</summary>
+    /// <summary>Digest of the law file that it was checked against.</summary>
     public required string Rule { get; init; }
     public QualityState State { get; set; }
 
@@ -54,7 +54,7 @@ internal sealed class QualityCheck : IStateful<QualityState>, IOfEnterprise
     public string? ReviewedBy { get; set; }
     public string? ReviewReason { get; set; }
 
-    /// <summary>What it changed when it took effect; null for nothing.</summary>
+    /// <summary>The start of the stretch whose out-of-control periods changed when the check took effect; null if none changed.</summary>
     public DateTimeOffset? TouchedFrom { get; set; }
     public DateTimeOffset? TouchedTo { get; set; }
     public long Version { get; set; }

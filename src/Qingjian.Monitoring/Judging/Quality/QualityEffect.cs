@@ -6,7 +6,7 @@ namespace Qingjian.Monitoring.Judging.Quality;
 /// <summary>What a record changes in the periods out of control when it takes effect or ceases to, up to now.</summary>
 internal sealed class QualityEffect(MonitoringDb db, LayOutOfControl lay)
 {
-    /// <summary>Notes on the record what it changed, and tells it so that the hours are judged anew.</summary>
+    /// <summary>Records on the check which stretch it changed, and publishes that so that the hours are judged anew.</summary>
     public async Task Tell(AuditRecord audit, QualityCheck check, CancellationToken ct)
     {
         var now = BeijingTime.ClockOf(db.Now);

@@ -9,7 +9,7 @@ internal enum QualityState
     [Label("有效", Tone.Accent)]
     Standing = 1,
 
-    /// <summary>Entered by the enterprise; has no effect yet, so that nobody talks his own data away.</summary>
+    /// <summary>Entered by the enterprise; has no effect yet, so that an enterprise cannot invalidate its own data.</summary>
     [Label("待审核", Tone.Near)]
     Waiting = 2,
 
@@ -17,10 +17,10 @@ internal enum QualityState
     Refused = 3,
 }
 
-/// <summary>The life of a record of a check.</summary>
+/// <summary>The state machine of a quality check record.</summary>
 internal static class QualityStateMachine
 {
-    /// <summary>Its acts.</summary>
+    /// <summary>The actions on a quality check record.</summary>
     public static readonly StateMachine<QualityCheck, QualityState> Table = new StateMachine<QualityCheck, QualityState>(
         "quality-check",
         "质控记录",

@@ -4,8 +4,8 @@ using Medium = Qingjian.Vocabulary.Medium;
 
 namespace Qingjian.Monitoring.Judging.Quality;
 
-/// <summary>Furnishes the demo city with verifications of a few gas outlets, one of which failed and was passed half a day later, through the same act as
-/// people. No calibrations: nobody would go on entering them, and all would be overdue after a week.</summary>
+/// <summary>Seeds the demo city with verifications of a few gas outlets, one of which failed and was passed half a day later, through the same action that
+/// users take. No calibrations: nobody would go on entering them, and all would be overdue after a week.</summary>
 internal sealed class SeedQuality(MonitoringDb db, ISources sources, EnterCheck enter)
 {
     private const int Max = 4;

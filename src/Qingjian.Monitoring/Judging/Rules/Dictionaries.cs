@@ -21,12 +21,12 @@ internal sealed record CodeList(string Key, string Name, CodeKeeper Keeper, stri
 
 internal sealed record CodeWord(string Code, string Name, string? Note);
 
-/// <summary>数据字典: the code lists as they hold today, read from where the house itself reads them.</summary>
+/// <summary>数据字典: the code lists as they hold today, read from where the program itself reads them.</summary>
 internal sealed class Dictionaries(LawInForce law, IDivisions divisions, CallerContext caller, TimeProvider clock)
 {
     /// <param name="Kind">Kind of law file.</param>
     /// <param name="Field">The list in it.</param>
-    /// <param name="Note">The field of a line that tells more.</param>
+    /// <param name="Note">The field of an entry that gives more detail.</param>
     private sealed record InLaw(string Name, CodeKeeper Keeper, string Kind, string Field, string Note = "");
 
     private static readonly InLaw[] Lists =

@@ -14,7 +14,7 @@ internal enum LawStanding
     [Label("未施行", Tone.Blue)]
     Coming,
 
-    /// <summary>It still holds for what happened in its days.</summary>
+    /// <summary>It still applies to what happened while it was in force.</summary>
     [Label("已有新版", Tone.Paused)]
     Replaced,
 

@@ -7,7 +7,7 @@ namespace Qingjian.Monitoring.Judging.Rules;
 /// <summary>本单位适用的规则: the rule files by which the outlets that the caller sees are judged today.</summary>
 internal static class ListOwnRules
 {
-    // What every enterprise with automatic monitoring is held to, whatever it makes.
+    // The kinds of rules that apply to every enterprise with automatic monitoring, whatever it produces.
     private static readonly string[] ForAll = ["validity", "transmission", "supervision", "credit-scoring", "disclosure-items"];
     private const int MaxOutlets = 200;
 

@@ -92,7 +92,7 @@ internal static class ListTimeLimits
             from line in read(JsonNode.Parse(law.TextOf(file))!)
             select new Row(line.Name, line.Name, LimitOwner.Work, line.Limit, line.From, file.Document, file.Trust, file.Digest, null, null, [])
             {
-                // Of the steps in an emergency only the first report stands in the text.
+                // Of the emergency steps, only the first report is laid down in the legal text.
                 Provenance = kind == "emergency-steps" && !line.Name.Contains("初报", StringComparison.Ordinal) ? Provenance.Setting : file.Provenance,
             };
     }

@@ -12,7 +12,7 @@ namespace Qingjian.Monitoring.Judging.Rules;
 /// notice. Standards among them also hold up orders.</summary>
 internal sealed class NeededRules(MonitoringDb db, Rulebook book, ISources sources, IRuleConfirmations confirmations, IOffice office) : IOpeningSource
 {
-    /// <summary>Those of them that need a confirmation, whether they have it or not.</summary>
+    /// <summary>The needed rules that require a confirmation, whether they have it or not.</summary>
     public async Task<IReadOnlyList<Rule>> All(CancellationToken ct)
     {
         var awaited = (await db.Set<HeldOrder>().AsNoTracking().ToListAsync(ct)).SelectMany(held => held.Standards).ToHashSet();

@@ -3,7 +3,8 @@ using Qingjian.Judgement.Rules;
 
 namespace Qingjian.Monitoring.Judging.Rules;
 
-/// <summary>Which law files are read outside the bureau: what enterprises are held to, and not how it detects, weighs and aims.</summary>
+/// <summary>Decides which law files may be read outside the bureau: those that bind enterprises, but not those by which the bureau detects, weighs and
+/// targets.</summary>
 internal static class OpenRules
 {
     // A kind that is not named here is the bureau's own.

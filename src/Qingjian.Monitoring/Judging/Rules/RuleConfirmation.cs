@@ -26,7 +26,7 @@ internal sealed class RuleConfirmation
     /// <summary>Whether a later release names a change of the standard that the person did not see.</summary>
     public bool HasLapsed(Rulebook book) => book.Find(Digest) is { IsShippedStandard: true } rule && book.ChangesSince(rule).Count() > (KnownChanges ?? 0);
 
-    /// <summary>One that the caller gives now.</summary>
+    /// <summary>Creates a confirmation given by the caller now.</summary>
     public static RuleConfirmation Of(string digest, string path, string title, string source, string note, MonitoringDb db, int? knownChanges = null) =>
         new()
         {

@@ -108,7 +108,7 @@ internal static class RuleEndpoints
         rules.MapPost("/{digest}/confirm", Confirm).Requires(Permission.ConfirmRules).WithSummary("法制确认规则");
     }
 
-    // It cuts the page itself, because its counts name only the states that occur.
+    // Does its own paging, because its counts name only the states that occur.
     private static async Task<Page<RuleRow>> List(
         ListQuery query,
         Filter filter,

@@ -2,8 +2,9 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Monitoring.Judging.Rules;
 
-/// <summary>The unconfirmed rules that would stop a case about an exceedance, as one line before the legal desk; any other comes there once a case waits for
-/// it. No life and so no turn: a rule is a law file and has no row until it is confirmed, and a file that changes waits anew.</summary>
+/// <summary>The unconfirmed rules that would stop a case about an exceedance, as one line in the legal office's inbox; any other rule appears there once a case
+/// waits for it. There is no state machine and so no stored inbox entry: a rule is a law file and has no row until it is confirmed, and a file that changes
+/// waits anew.</summary>
 internal sealed class RuleInbox(MonitoringDb db, NeededRules needed, RuleConfirmations confirmations) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["规则确认"];
@@ -15,7 +16,7 @@ internal sealed class RuleInbox(MonitoringDb db, NeededRules needed, RuleConfirm
         var waiting = await confirmations.Missing([.. (await needed.All(ct)).Select(rule => rule.Digest)], ct);
         if (waiting.Count == 0)
             return InboxSlice.Empty;
-        // It tells how things stand, so it is of now; without a due day it comes after what is due.
+        // The line describes the current situation, so it is dated now; without a due day it comes after what is due.
         return new(
             max == 0
                 ? []

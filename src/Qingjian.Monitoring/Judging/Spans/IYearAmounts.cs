@@ -8,7 +8,7 @@ namespace Qingjian.Monitoring.Judging.Spans;
 /// <param name="Substituted">Put in place of what was missing.</param>
 internal sealed record CountedAmount(string OutletId, string Factor, DateOnly Day, decimal Measured, decimal Substituted);
 
-/// <summary>What judging asks of those who count amounts.</summary>
+/// <summary>The counted amounts that judging needs from the counting feature.</summary>
 internal interface IYearAmounts
 {
     /// <summary>Sums of a stretch, one for each outlet and factor.</summary>

@@ -6,9 +6,9 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Monitoring.Judging.Spans;
 
-/// <summary>Keeps the verdicts on spans of days in step with what is stored: a new one is told, one that changed or fell away with later data is superseded and
-/// stays. What changed since the last run is followed, however old the days are, and exactly the spans that hang on it are compared with what is kept: the
-/// order in which data came does not matter.</summary>
+/// <summary>Keeps the verdicts on spans of days in step with the stored data. A new verdict is published; one that changed or no longer applies after later
+/// data is superseded and kept. Every change since the last run is followed, however old the days are, and exactly the spans that depend on it are compared
+/// with the stored verdicts, so the order in which data arrived does not matter.</summary>
 [Job("多日累计判定")]
 internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue due, Rulebook book, JudgingLock judgingLock, LiveSignals live) : IRecurringJob
 {
@@ -20,7 +20,7 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
         Closed = "span-day",
         Rules = "span-rules";
 
-    /// <summary>A change is written a moment after the time it bears: so far back it is looked for again.</summary>
+    /// <summary>A change is written a moment after its timestamp, so each run looks back this much further.</summary>
     private static readonly TimeSpan Overlap = TimeSpan.FromMinutes(10);
     private const int DaysAtOnce = 31;
 
@@ -36,7 +36,8 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
                 : (DateTimeOffset?)null;
         if (followed is { } since)
         {
-            // Days closed since then end spans of their own. With them the year is held against the permits as they are now: those carry no day of their own.
+            // Days closed since then end spans of their own. The year is then also compared with the permits as they are now, because permits carry no date of
+            // their own.
             if (DateOnly.FromDayNumber((int)states[Closed]).AddDays(1) is var next && next <= last)
             {
                 await Judge(new(null, next, last, SpanKinds.Persistence | SpanKinds.Stops), ct);
@@ -45,7 +46,7 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
             foreach (var each in await due.Since((since < now ? since : now) - Overlap, last, ct))
                 await Judge(each, ct);
         }
-        // Rules that are new here may speak of any day.
+        // New rules may affect any day.
         else if (await due.First(ct) is { } first)
         {
             await Judge(new(null, first, last, SpanKinds.Persistence | SpanKinds.Stops), ct);
@@ -63,7 +64,7 @@ internal sealed class JudgeSpans(MonitoringDb db, SpanVerdicts spans, SpansDue d
         for (var from = each.From; from <= each.To; from = from.AddDays(days))
         {
             var to = from.AddDays(days - 1) < each.To ? from.AddDays(days - 1) : each.To;
-            // New rules go over all the years; what arrives meanwhile is judged between two stretches.
+            // New rules are applied to all years, so the lock is taken for each stretch and arriving values are judged in between.
             await using var mine = await judgingLock.Take(db, ct);
             await Compare(each with { From = from, To = to }, await spans.Of(from, to, each.EnterpriseId, each.Kinds, ct), ct);
         }

@@ -14,7 +14,8 @@ internal sealed record SpanExceedance(string EnterpriseId, string OutletId, Limi
     public DateOnly Day => DateOnly.FromDateTime(Counted.Start);
 }
 
-/// <summary>多次超标: judges size, frequency and window over exceedances at hand. From the same ones always the same, in whatever order they are given.</summary>
+/// <summary>多次超标: judges size, frequency and window over the given exceedances. The same exceedances always give the same result, in whatever order they are
+/// given.</summary>
 internal static class PersistentSpans
 {
     /// <param name="found">Exceedances of the days and of the windows before them.</param>
@@ -48,7 +49,7 @@ internal static class PersistentSpans
                 var counted = group.Select(each => each.Counted).ToList();
                 foreach (var day in group.Select(each => each.Day).Distinct().Where(day => day >= from && day <= to && law.Persistence(day).Contains(row)))
                 {
-                    // Counted over a plant, the verdict stands at the first of its outlets that exceeded on the day.
+                    // When counted over a whole plant, the verdict is attached to the first of its outlets that exceeded on the day.
                     var at = group.Where(each => each.Day == day).MinBy(each => (each.Counted.OutletName, each.OutletId))!;
                     var name = row.CountedBy == PersistenceSubject.Factor ? at.Counted.FactorName : "全厂各焚烧炉";
                     if (JudgePersistence.Of(at.OutletId, group.Key.Item2, name, day, counted, row) is { } verdict)

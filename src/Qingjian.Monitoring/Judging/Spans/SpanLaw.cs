@@ -6,9 +6,9 @@ namespace Qingjian.Monitoring.Judging.Spans;
 
 /// <summary>The rules by which spans of days are judged, by the day of the data.</summary>
 /// <param name="Persistence">Ways of exceeding persistently.</param>
-/// <param name="Totals">How a year's amount is held against the permit.</param>
+/// <param name="Totals">How a year's amount is compared with the permit.</param>
 /// <param name="Electricity">How a day under an order is assessed.</param>
-/// <param name="Anew">Days under an order are assessed anew from the electricity kept of them, instead of being taken as they were assessed.</param>
+/// <param name="Anew">Days under an order are assessed anew from their stored electricity data, instead of being taken as they were assessed.</param>
 internal sealed record SpanLaw(
     Func<DateOnly, IReadOnlyList<PersistenceRow>> Persistence,
     Func<DateOnly, TotalRule?> Totals,

@@ -5,10 +5,10 @@ using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Judging.Spans;
 
-/// <summary>Judges the spans that end on one day of an outlet again, beside what is kept; writes nothing.</summary>
+/// <summary>Judges again the spans that end on one day of an outlet, and compares them with the stored verdicts; writes nothing.</summary>
 internal sealed class SpanReplay(MonitoringDb db, SpanVerdicts spans, ISources sources)
 {
-    /// <summary>Lines for the answer of 重新判定, and whether all are as kept.</summary>
+    /// <summary>Returns the lines for the answer of 重新判定, and whether all match the stored verdicts.</summary>
     public async Task<(IReadOnlyList<Rejudge.Line> Lines, bool Same)> Day(string outletId, DateOnly day, CancellationToken ct)
     {
         if (await sources.Outlet(outletId, ct) is not { } outlet)

@@ -10,8 +10,8 @@ namespace Qingjian.Monitoring.Judging.Spans;
 /// <param name="Name">Chinese name of what was counted.</param>
 internal sealed record SpanJudged(Verdict Verdict, SourceOutlet Outlet, string Name);
 
-/// <summary>多次超标, 许可排放量, 停限产期间生产: judges spans of days from what is stored: standing verdicts, counted amounts, assessed days. From the same rows always the
-/// same.</summary>
+/// <summary>多次超标, 许可排放量, 停限产期间生产: judges spans of days from what is stored: standing verdicts, counted amounts, assessed days. The same rows always give the
+/// same result.</summary>
 internal sealed class SpanVerdicts(MonitoringDb db, Rulebook book, ISources sources, TotalSpans totals, StopSpans stops)
 {
     /// <summary>Verdicts whose day lies in a stretch.</summary>
@@ -85,7 +85,7 @@ internal sealed class SpanVerdicts(MonitoringDb db, Rulebook book, ISources sour
         return PersistentSpans.Of(found, from, to, outlets, (outlet, day) => standards.GetValueOrDefault((outlet, day)) ?? [], law);
     }
 
-    // Asked only where a rule holds for some standards alone, and of the days on which such an exceedance lies.
+    // Loads standards only where a rule applies to certain standards alone, and only for the days that have such an exceedance.
     private async Task<Dictionary<(string, DateOnly), IReadOnlyCollection<string>>> Standards(
         List<SpanExceedance> found,
         DateOnly from,

@@ -4,11 +4,11 @@ using Qingjian.Monitoring.Devices.Meters.Controls;
 
 namespace Qingjian.Monitoring.Judging.Spans;
 
-/// <summary>What of the spans hangs on what changed since a moment: exceedances that were found or fell away, amounts and days under an order counted
-/// anew.</summary>
+/// <summary>Finds the spans that depend on changes since a moment: exceedances that were found or superseded, and amounts and days under an order that were
+/// counted anew.</summary>
 internal sealed class SpansDue(MonitoringDb db, Rulebook book)
 {
-    /// <summary>From so many enterprises on, all are looked at together.</summary>
+    /// <summary>Beyond this number of enterprises, all are judged together.</summary>
     private const int OneByOne = 20;
 
     /// <summary>Spans to judge anew.</summary>
@@ -24,7 +24,7 @@ internal sealed class SpansDue(MonitoringDb db, Rulebook book)
     public async Task<List<Due>> Since(DateTimeOffset since, DateOnly last, CancellationToken ct)
     {
         var (law, until) = (SpanLaw.Of(book), BeijingTime.StartOf(last.AddDays(1)));
-        // Asked by the moment of the change alone: with a further condition, or for distinct rows, the store would go through all years.
+        // Filters by the moment of the change alone: with a further condition, or with distinct rows, the database would scan all years.
         var exceeded = db.Verdicts.AsNoTracking().Where(v => v.Reason == "exceeded");
         var verdicts = await exceeded
             .Where(v => v.JudgedAt >= since)
@@ -60,7 +60,7 @@ internal sealed class SpansDue(MonitoringDb db, Rulebook book)
         ];
     }
 
-    /// <summary>The first day anything is kept that spans are made of; null for none.</summary>
+    /// <summary>The first day with any stored data that spans are made of; null for none.</summary>
     public async Task<DateOnly?> First(CancellationToken ct)
     {
         var days = new List<DateOnly>();

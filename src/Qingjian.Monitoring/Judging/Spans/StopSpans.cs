@@ -6,7 +6,7 @@ using Medium = Qingjian.Vocabulary.Medium;
 
 namespace Qingjian.Monitoring.Judging.Spans;
 
-/// <summary>停限产期间生产: judges the days that electricity shows as not carried out under an order.</summary>
+/// <summary>停限产期间生产: judges the days on which electricity use shows that an order was not carried out.</summary>
 internal sealed class StopSpans(MonitoringDb db, ISources sources)
 {
     /// <summary>Verdicts whose day lies in a stretch.</summary>

@@ -4,7 +4,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Spans;
 
-/// <summary>许可排放量: holds the amounts of a year, as they are counted, against the permit.</summary>
+/// <summary>许可排放量: compares the counted amounts of a year with the permit.</summary>
 internal sealed class TotalSpans(IYearAmounts amounts, ISources sources)
 {
     /// <summary>Verdicts whose day lies in a stretch.</summary>

@@ -18,20 +18,20 @@ internal sealed record UnjudgedSubject(
     IReadOnlyList<(UnjudgedFactor Row, UnjudgedReason Reason)> Factors
 )
 {
-    /// <summary>Nobody has said of all of them that they need no judging.</summary>
+    /// <summary>Whether at least one factor has not been waived.</summary>
     public bool IsOpen => Factors.Any(each => each.Row.WaivedBy is null);
 
-    /// <summary>Those that wait; all, where none does.</summary>
+    /// <summary>The factors that are not waived, or all of them if all are waived.</summary>
     public IEnumerable<(UnjudgedFactor Row, UnjudgedReason Reason)> Shown => IsOpen ? Factors.Where(each => each.Row.WaivedBy is null) : Factors;
 
-    /// <summary>What is to be mended first.</summary>
+    /// <summary>The reason to fix first.</summary>
     public UnjudgedReason Reason => Shown.Min(each => each.Reason);
 }
 
 /// <summary>Reads what is not judged, as far as the caller may see it. Reasons are not stored: they follow from the registry and the law.</summary>
 internal sealed class FindUnjudged(MonitoringDb db, ISources sources, VisibleStations stations, Rulebook book, IEnumerable<IInletLoggers> inlets)
 {
-    /// <summary>Those of an area that wait for somebody.</summary>
+    /// <summary>The subjects of an area that wait for somebody to act.</summary>
     public async Task<List<UnjudgedSubject>> Open(string? division, CancellationToken ct)
     {
         var area = DivisionScope.Prefix(division ?? "");

@@ -27,7 +27,7 @@ internal sealed class JudgeWaiting(
     /// <summary>How often it looks.</summary>
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(20);
 
-    // Arriving values wait for one such part at most.
+    // Batch sizes. Arriving values wait for at most one batch.
     private const int OutletsAtOnce = 20,
         DaysAtOnce = 31,
         DaysOnArrival = 3;
@@ -49,7 +49,7 @@ internal sealed class JudgeWaiting(
         }
     }
 
-    /// <summary>In the turn in which values arrived: an outlet that lacked only its factors is judged at once.</summary>
+    /// <summary>Runs under the lock held for the values that arrived: an outlet that lacked only its factors is judged at once.</summary>
     public async Task OnArrival(IReadOnlyCollection<string> outlets, CancellationToken ct)
     {
         foreach (var some in Ready(await WithFactors(await find.Of(outlets, ct), outlets, ct)).Chunk(OutletsAtOnce))
@@ -62,7 +62,7 @@ internal sealed class JudgeWaiting(
     private static IEnumerable<string> Ready(List<UnjudgedSubject> subjects) =>
         subjects.Where(one => one.Factors.Any(each => each.Reason == UnjudgedReason.Waiting)).Select(one => one.Id);
 
-    // Each row goes back from its last day until a day on which the factor still has no limit.
+    // Judges the days of each row backwards from its last day, until a day on which the factor still has no limit.
     private async Task Judge(string[] outlets, int maxDays, CancellationToken ct)
     {
         var closed = await db.States.AsNoTracking().FirstOrDefaultAsync(state => state.Key == JudgementState.ClosedDay, ct) is { } known

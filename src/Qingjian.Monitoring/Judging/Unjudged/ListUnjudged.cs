@@ -6,11 +6,11 @@ namespace Qingjian.Monitoring.Judging.Unjudged;
 /// <summary>未判定的数据: one row for each outlet that sends values which nobody judges.</summary>
 internal static class ListUnjudged
 {
-    /// <summary>Console address of those that wait.</summary>
+    /// <summary>The console address of the list of open rows.</summary>
     public const string OpenPath = "/unjudged?state=open";
 
-    /// <param name="Id">The outlet; or the logger, where it speaks for none.</param>
-    /// <param name="Reason">What is to be mended first.</param>
+    /// <param name="Id">The outlet; or the logger, where it is bound to no outlet.</param>
+    /// <param name="Reason">The reason to fix first.</param>
     /// <param name="Factors">Names of the pollutants, with the reason where it is another.</param>
     /// <param name="WaivedBy">Who said that they need no judging; null while they wait.</param>
     internal sealed record Row(
@@ -57,13 +57,13 @@ internal static class ListUnjudged
 
     public static void Map(RouteGroupBuilder unjudged) => Definition.Map<Filter>(unjudged);
 
-    /// <summary>Those that wait, as a figure.</summary>
+    /// <summary>The number of open rows, as a figure.</summary>
     /// <param name="count">How many.</param>
     /// <param name="area">The rest of the query: empty, or <c>&amp;division=…</c>.</param>
     public static Figure Figure(int count, string area) =>
         new("未判定", count, "个", "收到了小时值，因为缺少因子、标准或者限值而没有判定的排放口", OpenPath + area);
 
-    /// <summary>The row of one.</summary>
+    /// <summary>Converts a subject to its row.</summary>
     public static Row Show(UnjudgedSubject one)
     {
         var (shown, reason) = (one.Shown.ToList(), one.Reason);

@@ -29,7 +29,7 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
         }
     }
 
-    /// <summary>Call in the turn of judging.</summary>
+    /// <summary>Call while holding the judging lock.</summary>
     /// <returns>The subjects of which something new was written.</returns>
     public async Task<List<string>> Write(IReadOnlyCollection<UnjudgedDay> found, CancellationToken ct)
     {
@@ -61,7 +61,7 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
         return [.. changed];
     }
 
-    /// <summary>The same for hours that came from loggers without an outlet.</summary>
+    /// <summary>Records the unjudged hours that came from loggers without an outlet.</summary>
     public async Task WriteUnbound(IReadOnlyList<(Station Logger, ReadingChange Change)> arrived, CancellationToken ct)
     {
         var hours = arrived.Where(each => each.Change.Kind == PeriodKind.Hour).ToList();
@@ -79,7 +79,7 @@ internal sealed class NoteUnjudged(MonitoringDb db, FindUnjudged find, IStations
         await Write([.. days], ct);
     }
 
-    /// <summary>Lets a row cover some days, or adds it; the caller commits. False when it did already.</summary>
+    /// <summary>Extends a row to cover some days, or adds the row; the caller commits. Returns false when the row already covered them.</summary>
     public bool Widen(UnjudgedFactor? row, string subject, string code, DateOnly first, DateOnly last)
     {
         if (row is null)

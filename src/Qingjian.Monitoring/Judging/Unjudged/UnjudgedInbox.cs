@@ -9,7 +9,7 @@ internal sealed class UnjudgedInbox(MonitoringDb db, FindUnjudged find) : IInbox
 
     public IReadOnlyList<string> Kinds { get; } = [Kind];
 
-    /// <summary>The word of the button that mends it.</summary>
+    /// <summary>The label of the button that fixes the reason.</summary>
     public static string StepOf(UnjudgedReason reason) =>
         reason switch
         {

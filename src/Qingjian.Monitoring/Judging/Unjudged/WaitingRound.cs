@@ -8,7 +8,7 @@ internal sealed class WaitingRound
 
     private string last = "";
 
-    /// <summary>The next of those that wait; null for all of them.</summary>
+    /// <summary>Picks the waiting subjects for the next round; null means all of them.</summary>
     public List<string>? Next(IReadOnlyCollection<string> waiting)
     {
         if (waiting.Count <= Max)

@@ -9,7 +9,7 @@ internal sealed class CardRun
     public int Year { get; init; }
     public int Quarter { get; init; }
 
-    /// <summary>Whose units: a division and below.</summary>
+    /// <summary>The division whose units, including those of its subdivisions, were counted.</summary>
     public required string Division { get; init; }
 
     /// <summary>Digest of the rule.</summary>
@@ -21,7 +21,7 @@ internal sealed class CardRun
     public int Yellow { get; init; }
     public int Red { get; init; }
 
-    /// <summary>The quarter was not over: only to look at.</summary>
+    /// <summary>The quarter was not over, so the result is for viewing only.</summary>
     public bool Preview { get; init; }
     public required string RanByName { get; init; }
     public DateTimeOffset RanAt { get; init; }
@@ -78,7 +78,7 @@ internal sealed class Card : IStateful<CardState>, IOfEnterprise
             Matter = $"{Period}多次超标，{Colour.InChinese()}{State.InChinese()}",
         };
 
-    // A preview is only to look at; whoever may order correction verifies it when it is due.
+    // A preview needs no action. Whoever may order correction verifies the correction when it is due.
     private IEnumerable<InboxEntry> InboxEntries()
     {
         if (State == CardState.Candidate && !Preview)
@@ -99,5 +99,5 @@ internal sealed class Card : IStateful<CardState>, IOfEnterprise
 /// <param name="Factor">Chinese name.</param>
 /// <param name="Valid">Counts in the denominator.</param>
 /// <param name="Exceeding">Counts in the numerator.</param>
-/// <param name="Word">What it came to.</param>
+/// <param name="Word">The verdict's result, as a short word.</param>
 internal sealed record CardDay(DateOnly Day, string OutletId, string Outlet, string Factor, bool Valid, bool Exceeding, string Word);

@@ -28,10 +28,10 @@ internal enum CardState
     Dropped = 5,
 }
 
-/// <summary>The life of a card.</summary>
+/// <summary>The state machine of a card.</summary>
 internal static class CardStateMachine
 {
-    /// <summary>What is sent with each act.</summary>
+    /// <summary>What is sent with each action.</summary>
     /// <param name="Version">Version the page showed.</param>
     /// <param name="Reason">Why; for an order of correction, what is ordered.</param>
     /// <param name="Due">Order of correction: last day, Beijing; null for the days of the rule.</param>
@@ -41,7 +41,7 @@ internal static class CardStateMachine
         : IRequest,
             IHasReason;
 
-    /// <summary>Its acts.</summary>
+    /// <summary>The actions on a card.</summary>
     public static readonly StateMachine<Card, CardState> Table = new StateMachine<Card, CardState>("card", "黄红牌", refusal: "card-moved")
         .UserAction<Request>("approve", "审定", Permission.DecideCases, From(Candidate).To(Approved), guard: (card, _) => card.Running())
         .UserAction<Request>("drop", "不列入", Permission.DecideCases, From(Candidate).To(Dropped))

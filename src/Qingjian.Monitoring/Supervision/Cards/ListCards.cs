@@ -38,7 +38,7 @@ internal static class ListCards
         IReadOnlyList<NextAction> Next
     );
 
-    /// <param name="By">Who, with his post.</param>
+    /// <param name="By">The person's name and post.</param>
     internal sealed record CardStep(DateTimeOffset At, string By, string Act, string? Reason);
 
     internal sealed record Restriction(string Id, string Number, string Say, DateTimeOffset ToAt, DateTimeOffset? LiftedAt);

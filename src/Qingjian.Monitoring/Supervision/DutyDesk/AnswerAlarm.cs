@@ -109,7 +109,7 @@ internal static class AnswerAlarm
             ? Refusal.OfField("note-missing", "note", "请写明怎么处置的，不超过1000字，例如：已电话通知企业核实，正在检修。")
             : null;
 
-    /// <summary>Pure: why this person cannot answer the alarm now; null when he can.</summary>
+    /// <summary>Pure: returns why this person cannot answer the alarm now, or null.</summary>
     internal static Refusal? Decide(DutyAlarm alarm, IReadOnlyList<DutyShift> on, string personId)
     {
         if (alarm.AcknowledgedAt is not null)

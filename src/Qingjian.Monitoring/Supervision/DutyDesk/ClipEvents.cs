@@ -59,7 +59,7 @@ internal sealed class ClipEvents(MonitoringDb db, IClips clips, IStations statio
         }
     }
 
-    /// <summary>The middle of the valid minute value that lies furthest out; of a day without minute values, the middle of that hour.</summary>
+    /// <summary>The middle of the most extreme valid minute value; for a day without minute values, the middle of the most extreme hour.</summary>
     private DateTimeOffset? Worst(string outletId, string factor, DateTimeOffset start, DateTimeOffset end, bool daily)
     {
         return Among(PeriodKind.Minute) ?? (daily ? Among(PeriodKind.Hour) : null);

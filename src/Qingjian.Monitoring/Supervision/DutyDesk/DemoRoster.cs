@@ -2,7 +2,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.DutyDesk;
 
-/// <summary>Gives the demo city's bureau a roster from a week back to a month ahead, once, so that its desk is manned on any day it is shown.</summary>
+/// <summary>Gives the demo city's bureau a roster from a week back to a month ahead, once, so that its 24-hour watch is staffed on any day the demo is
+/// shown.</summary>
 internal sealed class DemoRoster(MonitoringDb db, IOfficers officers)
 {
     private static readonly PlanShifts.ShiftPattern[] Turns = [new("白班", new(8, 0), 12), new("夜班", new(20, 0), 12)];

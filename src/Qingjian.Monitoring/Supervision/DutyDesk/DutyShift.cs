@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Supervision.DutyDesk;
 /// <param name="Name">Name.</param>
 internal sealed record OnDuty(string PersonId, string Name);
 
-/// <summary>班次: an organisation's desk from one hour to another.</summary>
+/// <summary>班次: one shift of an organisation's 24-hour watch, from one hour to another.</summary>
 internal sealed class DutyShift : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
@@ -14,7 +14,7 @@ internal sealed class DutyShift : IDivisionScoped, IVersioned
     public required string OrganisationName { get; init; }
     public required string Division { get; init; }
 
-    /// <summary>Prefix of the area whose alarms this desk answers.</summary>
+    /// <summary>Prefix of the area whose alarms this watch answers.</summary>
     public required string Area { get; init; }
 
     /// <summary>白班, 夜班, …</summary>
@@ -62,7 +62,7 @@ internal sealed class DutyHandover : IDivisionScoped, IVersioned
     public string? TakenNote { get; set; }
 }
 
-/// <summary>警情: something the desk has to look at now.</summary>
+/// <summary>警情: something the 24-hour watch has to look at now.</summary>
 internal sealed class DutyAlarm : IDivisionScoped
 {
     public long Position { get; init; }
@@ -77,30 +77,31 @@ internal sealed class DutyAlarm : IDivisionScoped
     public required string OutletId { get; init; }
     public required string Colour { get; set; }
 
-    /// <summary>The gravest thing that was said of the event.</summary>
+    /// <summary>The most serious description that was given of the event.</summary>
     public required string Title { get; set; }
 
     /// <summary>Code of what the title is about; null where that is no single factor.</summary>
     public string? Factor { get; set; }
 
-    /// <summary>What was said of it, the latest first, a line each.</summary>
+    /// <summary>The sentences reported about the alarm, the latest first, one per line.</summary>
     public required string Sentence { get; set; }
 
     /// <summary>How often it happened that day before it was answered.</summary>
     public int Times { get; set; } = 1;
 
-    /// <summary>Page that tells more.</summary>
+    /// <summary>The page with the details.</summary>
     public required string Path { get; set; }
     public DateTimeOffset At { get; init; }
 
-    /// <summary>When those who subscribed were told that nobody had answered it.</summary>
+    /// <summary>When subscribers were notified that nobody had answered the alarm.</summary>
     public DateTimeOffset? ToldAt { get; set; }
     public DateTimeOffset? AcknowledgedAt { get; set; }
     public string? AcknowledgedById { get; set; }
     public string? AcknowledgedBy { get; set; }
     public string? Note { get; set; }
 
-    /// <summary>The undecided orders of its causes, a line each: an id or an <see cref="OrderKey"/>. Null where only the desk can end it.</summary>
+    /// <summary>The undecided orders of the alarm's causes, a line each: an id or an <see cref="OrderKey"/>. Null where only the 24-hour watch can end the
+    /// alarm.</summary>
     public string? AwaitedOrders { get; set; }
 
     /// <summary>Names an order of the outlet, which may not be issued yet when its alarm is raised.</summary>

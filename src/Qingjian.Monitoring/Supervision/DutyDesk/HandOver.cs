@@ -2,7 +2,8 @@ using Qingjian.Monitoring.Supervision.Orders;
 
 namespace Qingjian.Monitoring.Supervision.DutyDesk;
 
-/// <summary>交接班: who leaves writes down what is open, who comes signs for it. What is open is counted by the house, not remembered by people.</summary>
+/// <summary>交接班: whoever goes off shift writes down what is open, and whoever comes on signs for it. What is open is counted by the program, not remembered by
+/// people.</summary>
 internal static class HandOver
 {
     /// <param name="ShiftId">The shift that ends.</param>
@@ -155,7 +156,7 @@ internal static class HandOver
         return now < shift.FromAt ? Refusal.Of("shift-not-begun", "这个班次还没有开始。") : null;
     }
 
-    /// <summary>Pure: why this person cannot take over; null when he can. Nobody takes over from himself.</summary>
+    /// <summary>Pure: returns why this person cannot take over, or null. The person who handed over cannot also take over.</summary>
     internal static Refusal? MayTake(DutyHandover handover, DutyShift? next, string personId)
     {
         if (handover.TakenAt is not null)

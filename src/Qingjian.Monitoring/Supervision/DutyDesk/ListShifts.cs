@@ -22,9 +22,9 @@ internal static class ListShifts
         public string Names => string.Join("、", People.Select(each => each.Name));
     }
 
-    /// <param name="Shifts">Those on now.</param>
-    /// <param name="Next">Those that follow each.</param>
-    /// <param name="Mine">The caller's own shift now, or the one of his that ended less than two hours ago without a handover.</param>
+    /// <param name="Shifts">The shifts that are running now.</param>
+    /// <param name="Next">The shift that follows each of them.</param>
+    /// <param name="Mine">The caller's current shift, or the caller's shift that ended less than two hours ago without a handover.</param>
     /// <param name="Waiting">A handover that waits for the caller to take it.</param>
     /// <param name="Open">Alarms nobody has answered yet.</param>
     internal sealed record Now(IReadOnlyList<Row> Shifts, IReadOnlyList<Row> Next, Row? Mine, HandOver.View? Waiting, int Open);

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Supervision.DutyDesk;
 
 internal sealed class OpenAlarms(MonitoringDb db) : IOpenAlarms
 {
-    /// <summary>What is older waits on the desk's own board.</summary>
+    /// <summary>Older alarms wait on the 24-hour watch's own board.</summary>
     public static readonly TimeSpan Within = TimeSpan.FromHours(24);
 
     public async Task<IReadOnlyList<OpenAlarm>> Lately(CancellationToken ct)

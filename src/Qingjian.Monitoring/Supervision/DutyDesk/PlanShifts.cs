@@ -12,7 +12,8 @@ internal static class PlanShifts
 
     internal sealed record Planned(string Name, DateTimeOffset From, DateTimeOffset To, IReadOnlyList<OnDuty> People);
 
-    /// <summary>The shifts in order. Refused unless the turns follow one another through 24 hours and everybody has a rest between two turns.</summary>
+    /// <summary>The shifts in order. Refused unless the shift patterns follow one another through 24 hours and everybody has a rest between two
+    /// shifts.</summary>
     public static Outcome<IReadOnlyList<Planned>> Of(DateOnly from, DateOnly to, IReadOnlyList<ShiftPattern> turns, IReadOnlyList<OnDuty> people, int perShift)
     {
         if (to < from || to.DayNumber - from.DayNumber >= MaxDays)

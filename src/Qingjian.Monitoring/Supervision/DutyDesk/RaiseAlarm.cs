@@ -8,7 +8,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.DutyDesk;
 
-/// <summary>Puts on the desk's board what the supervision rules answer, the moment it is known; history that is sent later stays off it.</summary>
+/// <summary>Puts what the supervision rules answer on the board of the 24-hour watch, the moment it is known; past data that are sent later stay off the
+/// board.</summary>
 [StoredName("Qingjian.Monitoring.DutyDesk.RaiseAlarm", Title = "生成值守警情")]
 internal sealed class RaiseAlarm(
     MonitoringDb db,
@@ -29,7 +30,7 @@ internal sealed class RaiseAlarm(
         /// <summary>Its line in <see cref="DutyAlarm.AwaitedOrders"/>: empty for a warning, which nobody has to decide; null without an order.</summary>
         public string? Order { get; init; }
 
-        /// <summary>It replaces an exceedance or a warning of the same hour or day, so nothing has happened once more.</summary>
+        /// <summary>The verdict replaces an exceedance or a warning of the same hour or day, so it is not a new occurrence.</summary>
         public bool JudgedAgain { get; init; }
     }
 
@@ -173,8 +174,8 @@ internal sealed class RaiseAlarm(
             }
     }
 
-    // What values come to, by the law and by the bureau's own conditions, is one event of the outlet while nobody has answered it: warned, then exceeded.
-    // Other things are the same event when they are called the same.
+    // Alarms about values, by the law and by the bureau's own conditions, are one event of the outlet while nobody has answered it: warned, then exceeded.
+    // Other alarms are the same event when they have the same title.
     private AuditRecord Put(string kind, Cause cause, SourceOutlet outlet, List<DutyAlarm> open)
     {
         if (open.Find(a => a.OutletId == outlet.Id && (OfValues.Contains(kind) ? OfValues.Contains(a.Kind) : a.Title == cause.Title)) is { } same)
@@ -218,7 +219,7 @@ internal sealed class RaiseAlarm(
     }
 }
 
-/// <summary>Tells those who subscribed of an alarm that the desk has not answered for too long.</summary>
+/// <summary>Notifies subscribers of an alarm that the 24-hour watch has left unanswered for too long.</summary>
 [Job("无人处置的警情外发")]
 internal sealed class TellUnattended(MonitoringDb db, IOptions<DutyOptions> options) : IRecurringJob
 {

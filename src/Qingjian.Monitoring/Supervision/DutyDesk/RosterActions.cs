@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Supervision.DutyDesk;
 /// <summary>排班: shifts made from a pattern, and single ones changed by hand.</summary>
 internal static class RosterActions
 {
-    /// <param name="OrganisationId">Whose desk.</param>
+    /// <param name="OrganisationId">The organisation that runs the 24-hour watch.</param>
     /// <param name="From">First day.</param>
     /// <param name="To">Last day, inclusive.</param>
     /// <param name="Turns">Shifts of a day, in order.</param>

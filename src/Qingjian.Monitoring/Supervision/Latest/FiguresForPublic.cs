@@ -12,7 +12,7 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Supervision.Latest;
 
-/// <summary>Lets out of the readings and verdicts what the public may see: no device, no order, no person.</summary>
+/// <summary>Selects from the readings and verdicts what the public may see: no device, no order, no person.</summary>
 internal sealed class FiguresForPublic(GatherLatest latest, AmountRows amounts, MonitoringDb db, ISources sources) : IPublicFigures
 {
     private const int Back = 30;

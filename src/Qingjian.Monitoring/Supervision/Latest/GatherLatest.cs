@@ -12,8 +12,8 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Supervision.Latest;
 
-/// <summary>Brings together the newest values of all outlets that the caller may see and that have a logger, each held against its limits, with the curve
-/// of the factor nearest to its own. The gravest comes first.</summary>
+/// <summary>Collects the newest values of all outlets that the caller may see and that have a logger. Each value is compared with its limits, and the factor
+/// nearest to its limit gets a curve. The most serious outlet comes first.</summary>
 internal sealed class GatherLatest(
     VisibleStations stations,
     IReadings readings,
@@ -29,7 +29,7 @@ internal sealed class GatherLatest(
         ClockMayBeAhead = TimeSpan.FromMinutes(5);
     private static readonly string[] StopWords = ["stopped", "flag-F", "no-discharge"];
 
-    /// <summary>What is known of all outlets at once.</summary>
+    /// <summary>The data that are loaded once for all outlets.</summary>
     /// <param name="Came">Readings of the span, by MN.</param>
     /// <param name="Moments">Newest realtime reading of each logger; null when they were not asked for.</param>
     /// <param name="Judged">Verdicts on the newest periods.</param>
@@ -54,7 +54,7 @@ internal sealed class GatherLatest(
     /// <param name="ct">Cancels.</param>
     /// <param name="enterpriseId">Narrows to an enterprise.</param>
     public async Task<List<LatestRow>> Of(PeriodKind kind, string? division, CancellationToken ct, string? enterpriseId = null) =>
-        // Real-time values arrive all the time, and in no table whose writes are followed.
+        // Real-time values are not cached: they arrive all the time, and in no table whose writes are tracked.
         kind == PeriodKind.Realtime
         || enterpriseId is not null
             ? await Read(kind, division, enterpriseId, ct)
@@ -188,7 +188,7 @@ internal sealed class GatherLatest(
             Follow = code => (missing ? null : hold.Of(code, cells?.GetValueOrDefault(code), judged?.GetValueOrDefault(code)), Curve(code)),
         };
 
-        // Worked out when it is read: of thousands of rows, few are shown.
+        // The curve is calculated lazily, because few of the thousands of rows are shown.
         IEnumerable<decimal?> Curve(string? code) =>
             periods.Select(period => code is not null && Cells(period).GetValueOrDefault(code) is { Flag: 'N' or 'T' } factor ? hold.NumberOf(factor) : null);
     }
@@ -219,7 +219,7 @@ internal sealed class GatherLatest(
     /// <param name="stands">The plant stands still.</param>
     /// <param name="values">Of the newest period.</param>
     /// <param name="judged">What the verdict on it came to.</param>
-    /// <param name="missing">Nothing came that should have.</param>
+    /// <param name="missing">The values that were due have not arrived.</param>
     internal static LatestState StateOf(bool stands, List<LatestValue> values, Dictionary<string, JudgedReason>? judged, bool missing)
     {
         var held = values.Where(value => value.Limit is not null).ToList();

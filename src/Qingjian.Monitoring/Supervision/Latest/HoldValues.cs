@@ -8,10 +8,10 @@ using Medium = Qingjian.Vocabulary.Medium;
 
 namespace Qingjian.Monitoring.Supervision.Latest;
 
-/// <summary>Holds the values of one outlet against the limits of a day, each with the limit by which the verdict would name it.</summary>
+/// <summary>Compares the values of one outlet with the limits of a day, each with the limit that its verdict would name.</summary>
 internal sealed class HoldValues(OutletDuties duties, LimitSet limits, bool days)
 {
-    // Said beside the others though nothing limits them: oxygen, flow.
+    // Oxygen and flow, which are shown beside the other factors although they have no limit.
     private static readonly string[] Beside = ["a19001", "a00000", "w00000"];
 
     private readonly Dictionary<string, Limit> held = duties
@@ -57,7 +57,7 @@ internal sealed class HoldValues(OutletDuties duties, LimitSet limits, bool days
         return half > 0 ? decimal.Round(Math.Abs(value - low - half) / half, 4) : null;
     }
 
-    // What is said of the period by the verdict goes before what the logger said of it.
+    // The verdict's reason for not counting a value takes precedence over the logger's flag.
     private static string? WhyNot(FactorReading reading, JudgedReason? judged) =>
         judged is { Outcome: VerdictOutcome.NotJudged, Code: not ("no-limit" or "over-range" or "other") } ? judged.Word
         : reading.Flag is 'N' or 'T' ? null
@@ -66,7 +66,7 @@ internal sealed class HoldValues(OutletDuties duties, LimitSet limits, bool days
     private decimal? InUnitOf(string code, Limit limit) =>
         GatherHours.UnitOf(duties.Factors.First(factor => factor.Code == code).Unit) is { } unit ? Units.Factor(limit.Unit, unit) : 1m;
 
-    // Waste water has no hourly limit: its hours grow into the day's. A range binds every mean.
+    // Waste water has no hourly limit, so its hours are compared with the day's limit. A range applies to every mean.
     private static Limit? LimitOf(LimitSet limits, string code, bool days)
     {
         var (hour, day) = (limits.Binding(code, LimitPeriod.Hour), limits.Binding(code, LimitPeriod.Day));

@@ -5,7 +5,7 @@ namespace Qingjian.Monitoring.Supervision.Latest;
 /// <summary>How an outlet stands by its latest values, the gravest first; <see cref="Unjudged"/> ranks after <see cref="Near"/>.</summary>
 internal enum LatestState
 {
-    /// <summary>A value lies above its limit. Whether that is a violation is for the verdict: of waste water and incinerators only the day counts.</summary>
+    /// <summary>A value is above its limit. The verdict decides whether that is a violation: for waste water and incinerators only the day counts.</summary>
     [Label("超限", Tone.Bad)]
     Over,
 
@@ -24,7 +24,7 @@ internal enum LatestState
     [Label("正常", Tone.Good)]
     Normal,
 
-    /// <summary>Values came, and no limit of this kind of period is known that they could be held against.</summary>
+    /// <summary>Values arrived, but no limit for this kind of period is known to compare them with.</summary>
     [Label("无限值")]
     NoLimit,
 
@@ -40,7 +40,7 @@ internal enum LatestState
 /// <param name="Code">HJ 212 code.</param>
 /// <param name="Value">In the unit of the station; null when the factor was not sent.</param>
 /// <param name="Lower">Lower bound, for pH and its like.</param>
-/// <param name="Limit">The limit it is held against, in the same unit; null where none binds.</param>
+/// <param name="Limit">The limit that it is compared with, in the same unit; null where none binds.</param>
 /// <param name="Share">How near to the limit: 1 at the bound; null when the value does not count.</param>
 /// <param name="Word">Why it does not count: 校准, 标记无效 …</param>
 internal sealed record LatestValue(string Code, decimal? Value, decimal? Lower, decimal? Limit, decimal? Share, string? Word);
@@ -90,7 +90,7 @@ internal sealed record LatestRow(
     [JsonIgnore]
     public double? Latitude { get; init; }
 
-    /// <summary>Its values came, count, and lie above no limit.</summary>
+    /// <summary>Whether its values arrived, count and exceed no limit.</summary>
     [JsonIgnore]
     public bool IsWithin => State is LatestState.Normal or LatestState.Near;
 

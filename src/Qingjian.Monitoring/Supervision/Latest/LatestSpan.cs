@@ -2,11 +2,11 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Latest;
 
-/// <summary>The periods a curve of latest values goes over: 24 hours, or 30 days.</summary>
+/// <summary>The periods that a curve of latest values covers: 24 hours, or 30 days.</summary>
 /// <param name="Kind">Hour or day.</param>
-/// <param name="First">Beginning of the first, Beijing clock.</param>
-/// <param name="Last">Beginning of the last that is over.</param>
-/// <param name="Due">Beginning of the last that should have come by now.</param>
+/// <param name="First">Beginning of the first period, Beijing clock.</param>
+/// <param name="Last">Beginning of the last period that is over.</param>
+/// <param name="Due">Beginning of the last period whose values should have arrived by now.</param>
 internal sealed record LatestSpan(PeriodKind Kind, DateTime First, DateTime Last, DateTime Due)
 {
     private static readonly TimeSpan HourComesWithin = TimeSpan.FromMinutes(10),

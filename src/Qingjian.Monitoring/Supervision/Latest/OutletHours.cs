@@ -9,7 +9,7 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Supervision.Latest;
 
-/// <summary>How every outlet with a logger stood in each hour of a day: the colours of the map.</summary>
+/// <summary>The state of every outlet with a logger in each hour of a day, for the colours of the map.</summary>
 internal sealed class OutletHours(VisibleStations stations, IReadings readings, ISources sources, MonitoringDb db, Rulebook book)
 {
     /// <param name="Hours">From the first hour of the day to the last that should have come by now.</param>
@@ -63,7 +63,7 @@ internal sealed class OutletHours(VisibleStations stations, IReadings readings, 
             foreach (var (station, binding) in speakers)
             foreach (var reading in came[station.Mn])
                 GatherLatest.Take(reading, binding, cells[BeijingTime.ClockOf(reading.Time).Hour] ??= new(StringComparer.Ordinal));
-            // The hour just over counts once it has come.
+            // The hour that has just ended counts once its values have arrived.
             var count = over > due && cells[over - 1] is null ? due : over;
             outlets.Add(
                 new(
@@ -90,7 +90,7 @@ internal sealed class OutletHours(VisibleStations stations, IReadings readings, 
         int HoursTo(DateTime last) => Math.Clamp((int)(last - first).TotalHours + 1, 0, 24);
     }
 
-    // Whether a plant stands today says nothing of an hour that has values.
+    // Whether a plant is stopped today is ignored for an hour that has values.
     private static LatestState StateOf(HoldValues hold, Dictionary<string, FactorReading>? cells, JudgedRow? judged, bool stands)
     {
         var reasons = judged?.Factors.ToDictionary(each => each.Factor, each => each.Reason);

@@ -32,7 +32,7 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
         [SignerLabel("")] string Note
     );
 
-    // An early warning shows why it needs none.
+    // For an early warning, the refusal explains why it needs no answer.
     public override Task<Refusal?> Guard(SupervisionOrder entity, UnitOfWork work) =>
         Task.FromResult(
             book.SupervisionOn(work.Today) is null ? Refusal.Of("no-supervision-rule", "没有载入电子督办规则，请联系系统管理员。")
@@ -79,7 +79,7 @@ internal sealed class AnswerOrder(MonitoringDb db, Rulebook book, FileStore file
         return null;
     }
 
-    /// <summary>Pure: what is wrong with an answer, or its marks with their names.</summary>
+    /// <summary>Pure: validates an answer, and returns its marks with their names or a refusal.</summary>
     internal static Outcome<IReadOnlyList<StatedMark>> Decide(SupervisionOrder order, Request request, SupervisionRule rule, DateTimeOffset now)
     {
         if (rule.Causes.All(cause => cause.Code != request.Cause))

@@ -10,7 +10,7 @@ internal static class CheckOrder
     /// <param name="AcceptMarks">Accepting: also accept the marks, so that the hours are judged anew.</param>
     internal sealed record Request(long Version, string Reason, bool AcceptMarks = false) : IRequest, IHasReason;
 
-    /// <summary>Keeps who checked, and with the answer what came of it.</summary>
+    /// <summary>Records who checked the order, and stores the outcome with the open answer.</summary>
     /// <returns>The answer that was open; null when there was none.</returns>
     public static async Task<OrderAnswer?> Settle(this MonitoringDb db, SupervisionOrder order, string outcome, UnitOfWork work)
     {

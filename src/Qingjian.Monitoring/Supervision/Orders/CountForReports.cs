@@ -55,7 +55,7 @@ internal sealed class CountForReports(
         var query = new ListQuery(Division: division, From: from, To: to);
         var byClass = await OrderStatistics.Read(query, StatisticsBy.Class, db, book, divisions, ct);
         var silent = await silences.Of(query, ct);
-        // Days that have not come are no days without exceedance.
+        // Future days must not be shown as days without exceedance.
         var today = db.Today;
         var received = await db
             .DayTransmissions.Where(day => day.SupersededAt == null && day.Division.StartsWith(area) && day.Day >= from && day.Day <= to && day.Received > 0)
@@ -123,7 +123,7 @@ internal sealed class CountForReports(
     {
         var query = new ListQuery(Division: division, From: from, To: to);
         var days = OrderStatistics.Asked(query, default, "");
-        // A report of an earlier version has not counted the last two.
+        // A report made by an earlier version has no counts for the last two columns.
         var columns = figures.Orders is { AnswerNotDue: 0, CloseNotDue: 0 } ? ..^2 : Range.All;
         return new(
             [
@@ -169,7 +169,7 @@ internal sealed class CountForReports(
             );
     }
 
-    // Halving the period finds a long gap with few questions.
+    // Halving the period finds a long gap with few queries.
     private async Task<List<DateOnly>> DaysWithoutData(string area, List<DateOnly> received, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var count = Math.Max(0, to.DayNumber - from.DayNumber + 1);
@@ -183,7 +183,7 @@ internal sealed class CountForReports(
         return earlier;
     }
 
-    // Days are counted only when they have ended, and readings are not kept for ever.
+    // Checks several sources, because days are counted only when they have ended, and readings are not kept for ever.
     private async Task<bool> Arrived(string area, DateOnly from, DateOnly to, CancellationToken ct)
     {
         var (since, until) = (BeijingTime.StartOf(from), BeijingTime.StartOf(to.AddDays(1)));

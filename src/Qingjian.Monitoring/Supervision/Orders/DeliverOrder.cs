@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
-/// <summary>Delivers an order: to the enterprise's account and to the levels that the rules name, later to those it climbs to.</summary>
+/// <summary>Delivers an order to the enterprise's account and to the levels that the rules name, and later to the levels that it is escalated to.</summary>
 internal sealed class DeliverOrder(MonitoringDb db, IOfficers officers, IOfficials officials)
 {
     public async Task To(SupervisionOrder order, SourceOutlet outlet, IReadOnlyList<string> levels, CancellationToken ct)
@@ -33,7 +33,7 @@ internal sealed class DeliverOrder(MonitoringDb db, IOfficers officers, IOfficia
         Add(order, level, word, null);
     }
 
-    /// <summary>Whether anybody can see the order here for an addressee. If not, nothing may say that it was sent to him.</summary>
+    /// <summary>Whether the addressee has anybody who can see the order in this system. If not, nothing may claim that the order was sent to them.</summary>
     public async Task<bool> Reaches(SupervisionOrder order, OrderDelivery to, CancellationToken ct)
     {
         if (to.ReceivedAt is not null)
@@ -43,7 +43,7 @@ internal sealed class DeliverOrder(MonitoringDb db, IOfficers officers, IOfficia
             : to.OrganisationId is { } id && await officials.HasStaff(id, ct);
     }
 
-    /// <summary>The same for a level to which the order has just climbed.</summary>
+    /// <summary>Whether the order can reach a level to which it has just been escalated.</summary>
     public async Task<bool> Reaches(SupervisionOrder order, string? level, CancellationToken ct) =>
         db.Deliveries.Local.FirstOrDefault(each => each.OrderId == order.Id && each.To == level) is { } to && await Reaches(order, to, ct);
 

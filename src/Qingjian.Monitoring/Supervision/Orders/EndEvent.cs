@@ -3,9 +3,9 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
-/// <summary>Closes the event of an order when the values are back within the limit or the line speaks again. The order itself stays:
-/// what happened still has to be explained, and judging anew never silently removes an order that was issued. Only one that rested on imported
-/// values which no longer say so is withdrawn, with that reason.</summary>
+/// <summary>Ends the event of an order when the values are back within the limit or the logger reports again. The order itself stays: what happened still has
+/// to be explained, and judging anew never silently removes an order that was issued. Only an order that rested on imported values which no longer support it
+/// is withdrawn, with that reason.</summary>
 [StoredName("Qingjian.Monitoring.Supervision.EndEvent", Title = "结束督办事项")]
 internal sealed class EndEvent(MonitoringDb db, Rulebook book, Workflow<SupervisionOrder> workflow)
     : IHandle<ExceedanceEnded>,
@@ -39,7 +39,7 @@ internal sealed class EndEvent(MonitoringDb db, Rulebook book, Workflow<Supervis
             }
             else
             {
-                // An hour of the night that came late does not end what goes on now.
+                // An earlier hour that arrives late does not end an event that is going on now.
                 if (!order.Ongoing || order.Trigger == "day_exceeded" || (order.OfVerdicts && order.ToAt > message.At))
                     continue;
                 order.Ongoing = false;

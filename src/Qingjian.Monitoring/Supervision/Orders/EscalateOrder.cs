@@ -3,11 +3,12 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
-/// <summary>逾期升级: an order whose answer is late climbs the levels of the supervision rules; at the last one it is told as unanswered.</summary>
+/// <summary>逾期升级: an order whose answer is late is escalated through the levels of the supervision rules; at the last level it is published as
+/// unanswered.</summary>
 internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : EntityAction<SupervisionOrder, EscalateOrder.Late>
 {
-    /// <param name="Level">The level it climbs to.</param>
-    /// <param name="Last">There is none above.</param>
+    /// <param name="Level">The level that the order is escalated to.</param>
+    /// <param name="Last">Whether this is the highest level.</param>
     internal sealed record Late(OrderLevel Level, bool Last);
 
     public override async Task<Refusal?> Execute(SupervisionOrder entity, Late request, UnitOfWork work)
@@ -40,7 +41,7 @@ internal sealed class EscalateOrder(MonitoringDb db, DeliverOrder deliver) : Ent
         return null;
     }
 
-    /// <summary>The level a late order climbs to now; null when it stands there already.</summary>
+    /// <summary>The level to which a late order is to be escalated now; null when it is already there.</summary>
     internal static Late? Due(SupervisionOrder order, DateTimeOffset now, SupervisionRule rule)
     {
         if (!OrderStateMachine.Waiting.Contains(order.State) || now < order.DueAt)

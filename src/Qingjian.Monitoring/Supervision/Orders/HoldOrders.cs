@@ -33,7 +33,7 @@ internal sealed class HoldOrders(MonitoringDb db, Rulebook book, IRuleConfirmati
         return true;
     }
 
-    // Repeated exceedance cites only its own rule, but it counts the exceedances of the enterprise that wait.
+    // A verdict of repeated exceedance cites only its own rule, but it counts the enterprise's exceedances whose orders are held, so their standards apply.
     private async Task<List<string>> Grounds(VerdictRecord verdict, CancellationToken ct)
     {
         if (verdict.Reason != "persistent")

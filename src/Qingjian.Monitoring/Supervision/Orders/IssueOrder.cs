@@ -51,7 +51,7 @@ internal sealed class IssueOrder(
         /// <summary>Its order waited for a standard, so its age does not count against it.</summary>
         public bool WasHeld { get; init; }
 
-        /// <summary>Its end may have been told before, and is not told again.</summary>
+        /// <summary>The cause is in the past: its end may have been published already, and is not published again.</summary>
         public bool IsPast { get; init; }
     }
 
@@ -179,7 +179,7 @@ internal sealed class IssueOrder(
     {
         if (order.Occurrences.Any(each => each.VerdictId == cause.Occurrence.VerdictId))
             return;
-        // The same period judged anew takes the place of what it said before.
+        // A period that was judged anew replaces its earlier occurrence.
         var others = order.Occurrences.Where(each => each.Withdrawn is not null || each.From != cause.Occurrence.From).ToList();
         var replaced = others.Count < order.Occurrences.Count;
         order.Occurrences = [.. others.Append(cause.Occurrence).OrderBy(each => each.From)];
@@ -268,7 +268,7 @@ internal sealed class IssueOrder(
         (order.CheckDueAt, order.DueProvisional) = (BeijingTime.StartOf(day.AddDays(1)), provisional);
     }
 
-    /// <summary>The title of an order in which so many occurrences stand.</summary>
+    /// <summary>The title of an order with the given number of standing occurrences.</summary>
     public static string TitleOf(string factorName, OrderTrigger trigger, int times) =>
         trigger.Verdict switch
         {

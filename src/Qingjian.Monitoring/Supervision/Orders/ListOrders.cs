@@ -147,7 +147,7 @@ internal static class ListOrders
             ["number"] = o => o.Number,
             ["enterpriseName"] = o => o.EnterpriseName,
             ["day"] = o => o.Day,
-            // Kept as text, compared as a number; what has none is the least on both engines.
+            // Stored as text but compared as a number; a missing value sorts lowest on both engines.
             ["multiple"] = o => o.Multiple == null ? -1d : (double)o.Multiple.Value,
         },
         ["number"] = new("督办单号", 22),

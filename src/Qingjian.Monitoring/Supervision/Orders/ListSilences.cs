@@ -10,7 +10,7 @@ internal sealed class ListSilences(MonitoringDb db, IStations stations)
     /// <param name="Times">Silences that touch the period.</param>
     /// <param name="Hours">Their hours within the period, without the outages of the platform.</param>
     /// <param name="LastAt">When the last one began.</param>
-    /// <param name="Back">Whether it speaks again.</param>
+    /// <param name="Back">Whether the logger is reporting again.</param>
     internal sealed record Row(
         string Id,
         string Mn,

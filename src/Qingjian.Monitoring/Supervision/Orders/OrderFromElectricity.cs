@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
-/// <summary>What electricity shows is answered by the supervision rules too: treatment off while production runs, at once.</summary>
+/// <summary>Passes electricity findings to the supervision rules, which answer treatment that is off during production at once.</summary>
 [StoredName("Qingjian.Monitoring.Supervision.OrderFromElectricity", Title = "由用电异常生成督办单")]
 internal sealed class OrderFromElectricity(ISources sources, IssueOrder issue) : IHandle<ElectricityBreach>
 {

@@ -6,15 +6,15 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 /// <summary>One count of supervision.</summary>
 /// <param name="Title">Heading of its column.</param>
 /// <param name="Definition">What is counted, in Chinese.</param>
-/// <param name="Counts">The same for the database.</param>
+/// <param name="Counts">The same definition as a database filter.</param>
 internal sealed record OrderMeasure(string Title, string Definition, Expression<Func<SupervisionOrder, bool>> Counts);
 
-/// <summary>What the figures of supervision count. The list behind a figure asks with the same expression, so both always agree.</summary>
+/// <summary>What the figures of supervision count. The list behind a figure filters with the same expression, so both always agree.</summary>
 internal static class OrderMeasures
 {
     public static readonly OrderState[] Settled = [OrderState.Accepted, OrderState.Upheld, OrderState.Closed];
 
-    /// <summary>By key. Withdrawn orders are in none of them: they should not have been.</summary>
+    /// <summary>The measures by key. Withdrawn orders count in none of them, because they should not have been issued.</summary>
     public static readonly IReadOnlyDictionary<string, OrderMeasure> Of = new Dictionary<string, OrderMeasure>
     {
         ["issued"] = new("下发", "已下发的督办单，撤销的不计", o => o.State != OrderState.Withdrawn),
@@ -29,7 +29,8 @@ internal static class OrderMeasures
 
     private static readonly Dictionary<string, OrderMeasure> Worded = At(default);
 
-    /// <summary>These, and the orders whose time has not run out at an instant. They have not failed, so the rates leave them out.</summary>
+    /// <summary>The fixed measures, plus those for orders whose time has not run out at an instant. Such orders have not failed, so the rates leave them
+    /// out.</summary>
     public static Dictionary<string, OrderMeasure> At(DateTimeOffset now) =>
         new(Of)
         {
@@ -42,9 +43,9 @@ internal static class OrderMeasures
         };
 
     /// <summary>A count as a figure.</summary>
-    /// <param name="key">Which.</param>
+    /// <param name="key">The key of the measure.</param>
     /// <param name="value">The count.</param>
-    /// <param name="asked">What else the orders were asked by, e.g. <c>class=dispatch</c>.</param>
+    /// <param name="asked">The further filters of the link, e.g. <c>class=dispatch</c>.</param>
     public static Figure Figure(string key, int value, string asked) =>
         new(Worded[key].Title, value, "件", Worded[key].Definition, $"/orders?measure={key}{(asked.Length > 0 ? "&" : "")}{asked}");
 }

@@ -39,10 +39,10 @@ internal enum OrderState
     Withdrawn,
 }
 
-/// <summary>The life of an order.</summary>
+/// <summary>The state machine of an order.</summary>
 internal static class OrderStateMachine
 {
-    /// <summary>Its acts.</summary>
+    /// <summary>The actions on an order.</summary>
     public static readonly StateMachine<SupervisionOrder, OrderState> Table = new StateMachine<SupervisionOrder, OrderState>(
         "order",
         "督办单",

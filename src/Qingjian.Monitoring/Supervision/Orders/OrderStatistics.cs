@@ -40,7 +40,7 @@ internal static class OrderStatistics
     /// <param name="Closed">采纳, 核实 or 办结.</param>
     /// <param name="AnswerNotDue">Unanswered, and the first limit has not passed.</param>
     /// <param name="CloseNotDue">Open, and its limit has not passed.</param>
-    /// <param name="Figures">These counts, each with its definition and the way to its orders.</param>
+    /// <param name="Figures">These counts, each with its definition and a link to its orders.</param>
     internal sealed record Row(
         string Key,
         string Name,
@@ -186,7 +186,7 @@ internal static class OrderStatistics
             .ToDictionary(g => g.Key, g => g.Sum(each => each.Count));
     }
 
-    /// <summary>What the list of orders is asked for the group of a row.</summary>
+    /// <summary>The query string that filters the list of orders to the group of a row.</summary>
     /// <param name="query">Days of issue and area of the whole table.</param>
     /// <param name="by">What a row stands for.</param>
     /// <param name="key">The row; empty for the sum.</param>

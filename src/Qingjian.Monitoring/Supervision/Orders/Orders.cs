@@ -3,7 +3,7 @@ using Qingjian.Monitoring.Judging.Exceedance;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
-/// <summary>Answers Matters about orders, and takes back what came of them.</summary>
+/// <summary>Answers the Matters module's queries about orders, and records the outcome that it feeds back.</summary>
 internal sealed class Orders(MonitoringDb db, Workflow<SupervisionOrder> workflow) : IOrders
 {
     public async Task<OrderCard?> Find(string orderId, CancellationToken ct) =>
@@ -13,7 +13,7 @@ internal sealed class Orders(MonitoringDb db, Workflow<SupervisionOrder> workflo
     {
         if (await db.Orders.FirstOrDefaultAsync(o => o.Id == orderId, ct) is not { } order)
             return Refusal.Of("order-not-found", "没有找到这张督办单。");
-        // A closed order hears again only that the penalty has fallen, or stands once more.
+        // A closed order is updated only when the penalty has been overturned, or stands once more.
         if (order.State == OrderState.Closed && order.Established == established)
             return await Card(order, ct);
         return await workflow.Run<CloseOrder, CloseOrder.Result>(order, new(result, $"办结：{result}", path, established), ct) is { } why

@@ -209,7 +209,7 @@ internal static class ReadOrder
             );
     }
 
-    // They may hold the values of other firms.
+    // Imported files are not shown to an enterprise, because they may hold the values of other firms.
     private static async Task<List<string>> ImportedFiles(MonitoringDb db, SupervisionOrder order, CancellationToken ct)
     {
         if (db.Caller.EnterpriseId is not null || !order.OfVerdicts)

@@ -1,13 +1,13 @@
 namespace Qingjian.Monitoring.Supervision.Orders;
 
-/// <summary>签收: the first opening by the enterprise or by a bureau is kept. Doing it again changes nothing.</summary>
+/// <summary>签收: records the first opening by the enterprise or by a bureau. Doing it again changes nothing.</summary>
 internal static class ReceiveOrder
 {
     private const int Tries = 5;
 
     public static void Map(RouteGroupBuilder orders) => orders.MapPost("/{id}/receive", Handle).Requires(Permission.ReadOrders).WithSummary("企业签收督办单");
 
-    // An order grows while it is opened. Opening rests on no version of it, so it is simply noted on the newer one.
+    // An order may change while it is being opened. The receipt depends on no particular version, so it is retried on the newer one.
     private static async Task<Refusal?> Handle(string id, MonitoringDb db, Workflow<SupervisionOrder> workflow, CancellationToken ct)
     {
         for (var tried = 1; ; tried++)

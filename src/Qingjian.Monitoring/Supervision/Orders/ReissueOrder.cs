@@ -3,10 +3,11 @@ using Qingjian.Judgement.Supervision;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
-/// <summary>An order that was withdrawn because its imported values were gone has a ground again. There is one order for a day, so it begins anew.</summary>
+/// <summary>Reissues an order that was withdrawn because its imported values were gone, and that now has grounds again. There is only one order for a day, so
+/// the same order starts anew.</summary>
 internal sealed class ReissueOrder(Rulebook book) : EntityAction<SupervisionOrder, ReissueOrder.Again>
 {
-    /// <summary>The reason of such a withdrawal. An order that a person withdrew stays so.</summary>
+    /// <summary>The reason recorded for such a withdrawal. An order that a person withdrew stays withdrawn.</summary>
     public const string Groundless = "所依据的导入数据已经更正或者撤销，不再超标";
 
     internal sealed record Again(OrderClass Kind, DateTimeOffset DueAt, List<string> Levels);

@@ -61,7 +61,7 @@ internal sealed class SupervisionOrder : IStateful<OrderState>, INumbered, IOfEn
     public DateTimeOffset FromAt { get; set; }
     public DateTimeOffset ToAt { get; set; }
 
-    /// <summary>No end of the event was told. Some events have none, so people are shown <see cref="GoesOn"/>.</summary>
+    /// <summary>No end of the event was published. Some events have no end, so people are shown <see cref="GoesOn"/>.</summary>
     public bool Ongoing { get; set; }
     public DateTimeOffset IssuedAt { get; set; }
 
@@ -77,7 +77,7 @@ internal sealed class SupervisionOrder : IStateful<OrderState>, INumbered, IOfEn
     /// <summary>0 the enterprise, 1 the county, 2 the city, 3 the province.</summary>
     public int Level { get; set; }
 
-    /// <summary>That it stayed unanswered to the last level was told.</summary>
+    /// <summary>Whether it was published that the order stayed unanswered up to the last level.</summary>
     public bool UnansweredTold { get; set; }
 
     /// <summary>When the first answer was due; null where none is asked.</summary>
@@ -95,7 +95,7 @@ internal sealed class SupervisionOrder : IStateful<OrderState>, INumbered, IOfEn
     public DateTimeOffset? ClosedAt { get; set; }
     public string? CloseNote { get; set; }
 
-    /// <summary>What came of it bore out the exceedance, which therefore goes on counting for risk and credit.</summary>
+    /// <summary>The outcome confirmed the exceedance, which therefore goes on counting for risk and credit.</summary>
     public bool Established { get; set; }
 
     /// <summary>How often it was sent back.</summary>
@@ -107,10 +107,10 @@ internal sealed class SupervisionOrder : IStateful<OrderState>, INumbered, IOfEn
     /// <summary>Digest of the supervision rules.</summary>
     public required string RuleDigest { get; init; }
 
-    /// <summary>Whether verdicts stand behind it that can be upheld; else a fact that another part told.</summary>
+    /// <summary>Whether the order rests on verdicts that can be upheld; otherwise it rests on an event that another part of the program published.</summary>
     public bool OfVerdicts => VerdictTriggers.Contains(Trigger) || Trigger is "low_temperature_day" or "maintenance_over";
 
-    /// <summary>Triggers that a verdict on the value of a factor pulls: said with its name.</summary>
+    /// <summary>The triggers raised by a verdict on the value of a factor; their titles include the factor's name.</summary>
     public static readonly string[] VerdictTriggers = ["hour_exceeded", "hour_dispatch", "hour_warning", "day_exceeded", "day_warning"];
 
     /// <summary>持续中: the event is known to go on. That is never so for what is over, such as a day's mean, or where nothing watches for the end.</summary>
@@ -119,7 +119,7 @@ internal sealed class SupervisionOrder : IStateful<OrderState>, INumbered, IOfEn
         && trigger switch
         {
             "silence" or "link_abnormal" or "data_missing" or "calibration_missed" => true,
-            // Only later values end these, and none may come.
+            // Only later values end these events, and such values may never come.
             "hour_exceeded" or "hour_warning" or "hour_dispatch" or "persistent_hours" or "low_temperature" => toAt > now.AddDays(-1),
             _ => false,
         };
@@ -136,7 +136,7 @@ internal sealed class SupervisionOrder : IStateful<OrderState>, INumbered, IOfEn
             Alike = $"{OutletId} {Factor} {Trigger}",
         };
 
-    // The enterprise answers, an officer checks; who lets time pass is urged by both boxes.
+    // The enterprise answers and an officer checks; an overdue answer appears in the urged box of both.
     private IEnumerable<InboxEntry> InboxEntries()
     {
         var (answer, check) = (
@@ -145,7 +145,7 @@ internal sealed class SupervisionOrder : IStateful<OrderState>, INumbered, IOfEn
         );
         switch (State)
         {
-            // A trend lies in the inbox as its reminder, which takes the receipt.
+            // A trend appears in the inbox as its own reminder, which takes the receipt.
             case OrderState.Reminded when Trigger != "trend":
                 yield return answer with
                 {
@@ -215,7 +215,7 @@ internal sealed class OrderAnswer : IDivisionScoped, IOfEnterprise, ISequenced
     public IReadOnlyList<string> FileIds { get; init; } = [];
     public bool Late { get; init; }
 
-    /// <summary>accepted, sent-back, upheld.</summary>
+    /// <summary>accepted, sentBack, upheld or withdrawn.</summary>
     public string? Outcome { get; set; }
     public string? OutcomeReason { get; set; }
     public DateTimeOffset? OutcomeAt { get; set; }

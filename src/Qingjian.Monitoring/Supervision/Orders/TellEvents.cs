@@ -4,15 +4,15 @@ using Qingjian.Monitoring.Judging.Exceedance;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
-/// <summary>Tells what a recurring look finds, once: what the rules do not answer, what is too old to be acted on and what an order already holds is passed
-/// over, so that looking again writes nothing.</summary>
+/// <summary>Publishes each finding of a recurring check once. Findings that the rules do not answer, that are too old to act on or that an order already holds
+/// are skipped, so that checking again writes nothing.</summary>
 internal sealed class TellEvents(MonitoringDb db, Rulebook book, IOptions<JudgementOptions> options)
 {
     public async Task Tell(SupervisionEvent found, CancellationToken ct)
     {
         if (book.SupervisionOn(db.Today)?.Answer(found.Trigger) is not var (trigger, _) || db.Now - found.To > options.Value.OrderWithin)
             return;
-        // What was told already is nearly always in the newest order.
+        // An event that was already published is nearly always in the newest order.
         var told = Orders(found.Trigger, found.OutletId, found.Factor).OrderByDescending(order => order.Day).Select(order => order.Occurrences);
         foreach (var some in new[] { told.Take(1), told })
             if ((await some.ToListAsync(ct)).Exists(occurrences => occurrences.Any(each => each.VerdictId == found.EventId)))
@@ -20,7 +20,7 @@ internal sealed class TellEvents(MonitoringDb db, Rulebook book, IOptions<Judgem
         await db.Commit(new AuditRecord("supervision.event", "outlet", found.OutletId, $"{trigger.Name}：{found.Sentence}").Publish(found), ct);
     }
 
-    /// <summary>What was told of is over, where an order still says that it goes on.</summary>
+    /// <summary>Publishes the end of an event, if an order still shows it as ongoing.</summary>
     public async Task End(string trigger, string outletId, string factor, string sentence, CancellationToken ct)
     {
         if (!await Orders(trigger, outletId, factor).AnyAsync(order => order.Ongoing, ct))

@@ -20,7 +20,7 @@ internal sealed class TellExceedanceDays(ExceedanceDays days, ISources sources, 
             return;
         var all = await days.In(message.EnterpriseId, new(day.Year, day.Month, DateTime.DaysInMonth(day.Year, day.Month)), ct);
         var count = all.Count;
-        // Several days judged at once say the same number: it is said of the last of them, once.
+        // Several days judged at once give the same count, so it is published once, for the last of them.
         if (count > max || !rule.QuotaWarn.Any(share => count >= share * max))
             return;
         var sentence =

@@ -41,7 +41,7 @@ internal sealed class UpholdOrder(MonitoringDb db) : EntityAction<SupervisionOrd
         return null;
     }
 
-    /// <summary>Pure: what stands in the way by the order alone.</summary>
+    /// <summary>Pure: the refusal that follows from the order alone, or null.</summary>
     internal static Refusal? Blocked(SupervisionOrder order, DateTimeOffset now) =>
         !order.OfVerdicts
             ? Refusal.Of(

@@ -2,7 +2,7 @@ using Qingjian.Judgement.Supervision;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
-/// <summary>催办核查: by itself, level by level, when a bureau has not checked an answer in time.</summary>
+/// <summary>催办核查: automatic urging, level by level, when a bureau has not checked an answer in time.</summary>
 internal sealed class UrgeCheck(MonitoringDb db, DeliverOrder deliver) : EntityAction<SupervisionOrder, UrgeCheck.Late>
 {
     /// <param name="Level">The level that urges.</param>

@@ -8,8 +8,8 @@ using Medium = Qingjian.Vocabulary.Medium;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
-/// <summary>校准、校验逾期: tells of instruments whose next check was due and has not been entered, and when it is made up for. A record that an officer has still to
-/// accept counts as made here; on the data it has no effect before.</summary>
+/// <summary>校准、校验逾期: publishes an event for an instrument whose next check was due and has not been entered, and its end when the check is made up. A record
+/// that an officer has still to accept counts as made here, although it has no effect on the data until then.</summary>
 [Job("校准、校验逾期提醒")]
 internal sealed class WatchChecksDue(MonitoringDb db, Rulebook book, TellEvents tell) : IRecurringJob
 {

@@ -78,7 +78,7 @@ internal sealed class WatchFurnaces(
                 await tell.End("low_temperature", outlet.Id, FurnaceVerdict.Temperature, "标记后当日计入的低温5分钟均值在提醒次数之内", ct);
         }
 
-        // From midnight, as the verdict of the day says it: that then takes the place of this.
+        // The event starts at midnight, like the verdict of the day, so that the verdict later replaces it.
         SupervisionEvent Event(string id, string trigger, string sentence, string colour) =>
             new(
                 id,

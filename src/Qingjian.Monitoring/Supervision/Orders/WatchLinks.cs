@@ -12,8 +12,8 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
-/// <summary>断线监视: a logger that has said nothing for the time of the supervision rules is told of, once for each silence. The time of an
-/// outage of ours does not count.</summary>
+/// <summary>断线监视: publishes an event, once for each silence, for a logger that has sent nothing for the time set by the supervision rules. The time of a
+/// platform outage does not count.</summary>
 [Job("断线监视")]
 internal sealed class WatchLinks(
     MonitoringDb db,
@@ -51,7 +51,7 @@ internal sealed class WatchLinks(
             var last = LastHeard(station, now);
             var link = LinkSilence.At(last, now, station.RtdInterval, rule);
             var blamed = LinkSilence.At(ours.Excused(last, now), now, station.RtdInterval, rule);
-            // A line that is silent through our fault alone is neither warned of nor said to be back.
+            // A link that is silent only through the platform's fault is neither warned of nor reported as restored.
             if (blamed.State == Judgement.Supervision.LinkState.Silent || link.State != Judgement.Supervision.LinkState.Silent)
                 await Warn(station, last, blamed, rule, warned, now, ct);
             if (open.TryGetValue(station.MonitorId, out var silence))
@@ -66,7 +66,7 @@ internal sealed class WatchLinks(
                     ),
                     ct
                 );
-                // Each commit looks at all that the context holds, and a cut line silences thousands.
+                // Each commit scans all the entities that the context tracks, and a cut line silences thousands of loggers.
                 db.ChangeTracker.Clear();
             }
             else if (
@@ -99,7 +99,7 @@ internal sealed class WatchLinks(
         }
     }
 
-    // A logger that was replaced never speaks again. Its silence ended when the first hour of the outlet's present logger arrived.
+    // A logger that was replaced never reports again. Its silence ended when the first hour of the outlet's present logger arrived.
     private DateTimeOffset? TakenOver(Station silent, Silence silence, DateTimeOffset now)
     {
         if (OfRecord(silent))
@@ -115,14 +115,14 @@ internal sealed class WatchLinks(
             logger.Bindings.Any(binding => binding.OutletId == silence.OutletId && binding.Record && binding.Holds(BeijingTime.DayOf(now)));
     }
 
-    // Its last hour shows production, although its file said 停产 or 关闭 on the day before already.
+    // Whether the last hour shows production, although the enterprise's file already said 停产 or 关闭 on the day before.
     private async Task<bool> Resumed(Station station, DateTimeOffset last, DateTimeOffset now, CancellationToken ct) =>
         now - last < LookBack
         && readings.Latest(station.Mn, PeriodKind.Hour, last.AddDays(-1), last) is { } hour
         && SignsOfProduction.In([hour])
         && (await sources.IdleOn([station.EnterpriseId], BeijingTime.DayOf(hour.Time).AddDays(-1), ct)).Count > 0;
 
-    // Before the time of an order the plant is warned, and told that it is over.
+    // Warns the plant before an order is due, and ends the warning when the logger reports again.
     private async Task Warn(
         Station station,
         DateTimeOffset? last,
@@ -162,7 +162,7 @@ internal sealed class WatchLinks(
             await tell.End(Abnormal, binding.OutletId, "", $"数采仪{station.Mn}已恢复通讯", ct);
     }
 
-    // After a restart the board is empty: the newest reading says when the line last spoke.
+    // After a restart the link board is empty, so the newest reading shows when the logger last reported.
     private DateTimeOffset? LastHeard(Station station, DateTimeOffset now) =>
         links.Find(station.Mn)?.LastPacketAt
         ?? readings.Latest(station.Mn, PeriodKind.Realtime, now - LookBack, now.AddHours(1))?.Factors.Max(factor => factor.ReceivedAt)

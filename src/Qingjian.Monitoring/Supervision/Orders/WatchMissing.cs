@@ -8,7 +8,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
-/// <summary>数据缺失: a logger that speaks but left recent hours without a value. A silent one is the matter of <see cref="WatchLinks"/>.</summary>
+/// <summary>数据缺失: finds loggers that report but left recent hours without a value. A silent logger is handled by <see cref="WatchLinks"/>.</summary>
 [Job("数据缺失监视")]
 internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations stations, StoredReadings readings, ListeningSince listening, TimeProvider clock)
     : IRecurringJob
@@ -25,7 +25,7 @@ internal sealed class WatchMissing(MonitoringDb db, Rulebook book, IStations sta
         var wall = BeijingTime.ClockOf(now - Settling);
         var until = BeijingTime.InstantOf(wall.Date.AddHours(wall.Hour));
         var from = until.AddHours(-within);
-        // What the house slept through may still be sent again: nobody is warned of it.
+        // Data missed while the program was down may still be sent again: nobody is warned about them.
         if (now - listening.At < Settling + Settling)
             return;
         var silent = await db.Silences.Where(silence => silence.EndedAt == null).Select(silence => silence.MonitorId).ToHashSetAsync(ct);

@@ -3,7 +3,7 @@ using Qingjian.Monitoring.Ingestion.Outages;
 
 namespace Qingjian.Monitoring.Supervision.Orders;
 
-/// <summary>The clock of orders: answers and checks that are late climb, early warnings end when their time is over.</summary>
+/// <summary>Enforces the time limits of orders: late answers and checks are escalated, and early warnings are closed when their time is over.</summary>
 [Job("督办单逾期升级")]
 internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Workflow<SupervisionOrder> workflow, ReadOutages outages) : IRecurringJob
 {
@@ -36,7 +36,7 @@ internal sealed class WatchOrders(MonitoringDb db, Rulebook book, Workflow<Super
         await workflow.RunOnEach<CloseOrder, CloseOrder.Result>(warnings, _ => new("预警期满", $"预警满{rule.WarningClosesAfterHours}小时，自动办结"), ct);
     }
 
-    // Most late orders stand between two levels, so they are read together instead of one by one.
+    // Most late orders are between two levels and need no action, so they are read together instead of one by one.
     private static ValueTask<List<string>> Climbing(IQueryable<SupervisionOrder> late, Func<SupervisionOrder, bool> due, CancellationToken ct) =>
         late.AsNoTracking().AsAsyncEnumerable().Where(due).Select(order => order.Id).ToListAsync(ct);
 }

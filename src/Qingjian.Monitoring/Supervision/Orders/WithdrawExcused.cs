@@ -11,7 +11,7 @@ namespace Qingjian.Monitoring.Supervision.Orders;
 [Job("撤销平台中断引起的督办")]
 internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations stations, OutageRecounts recounts, Workflow<SupervisionOrder> workflow) : IRecurringJob
 {
-    /// <summary>Stored with the order, which is known by it afterwards.</summary>
+    /// <summary>The reason stored with the order, by which such a withdrawal is recognised later.</summary>
     public const string Reason = "数据缺失由平台中断造成，不是企业的原因";
 
     public async Task Run(CancellationToken ct)
@@ -39,7 +39,7 @@ internal sealed class WithdrawExcused(MonitoringDb db, Rulebook book, IStations 
                 : order.Standing.Count == 0 && order.Occurrences.Any(each => gaps.Contains(each.VerdictId));
     }
 
-    // One that lasts may still become the plant's own.
+    // Only ended silences count, because one that continues may still become the plant's fault.
     private async Task<HashSet<string>> ExcusedSilences(OurFault ours, DateTimeOffset start, DateTimeOffset end, CancellationToken ct) =>
         [
             .. from silence in await db

@@ -25,7 +25,7 @@ internal sealed class CompareVerdicts(
         public bool OfLimit => Before?.Limit is { } was && After?.Limit is { } now && was != now;
     }
 
-    /// <summary>Keeps the present verdicts of a day, unless an interrupted run has kept earlier ones.</summary>
+    /// <summary>Saves the present verdicts of a day, unless an interrupted run has saved earlier ones.</summary>
     public async Task Remember(string outletId, DateOnly day, IEnumerable<int> hours, int lost, string cause, CancellationToken ct)
     {
         // A day that is done twice reports its lost packets once.
@@ -49,7 +49,7 @@ internal sealed class CompareVerdicts(
         db.ChangeTracker.Clear();
     }
 
-    /// <summary>Judges what was remembered of a day, at one outlet or at all, and compares.</summary>
+    /// <summary>Judges the saved hours of a day again, for one outlet or for all, and compares the result with the saved verdicts.</summary>
     public async Task Settle(DateOnly day, CancellationToken ct, string? outletId = null)
     {
         foreach (

@@ -24,7 +24,7 @@ internal sealed class RejudgeByLimits(
 
     /// <param name="outletId">Outlet.</param>
     /// <param name="days">In their order; those without verdicts are passed over.</param>
-    /// <param name="changed">Its limits are known to have changed on these days. Otherwise nobody noted by which they were judged, and only the days
+    /// <param name="changed">The outlet's limits are known to have changed on these days. Otherwise the limits used were never recorded, and only the days
     /// whose verdicts show other limits are written.</param>
     /// <param name="ct">Cancels.</param>
     /// <returns>How many days were judged.</returns>
@@ -33,7 +33,7 @@ internal sealed class RejudgeByLimits(
         var judged = 0;
         foreach (var month in days.GroupBy(day => (day.Year, day.Month)))
             judged += await Month(outletId, [.. month], changed, ct);
-        // Also those of a run that was interrupted.
+        // This includes the days saved by a run that was interrupted.
         var remembered = db.Set<RereadDay>().Where(each => each.OutletId == outletId && each.Cause == Why).OrderBy(each => each.Day);
         foreach (var day in await remembered.Select(each => each.Day).ToListAsync(ct))
             await compare.Settle(day, ct, outletId);
@@ -94,7 +94,7 @@ internal sealed class RejudgeByLimits(
         return stored;
     }
 
-    // A row of one day that was not judged again may only have lost its values. It goes when none of its factors has a limit any more.
+    // A row of one day that was not judged again may only have lost its values. It is removed only when none of its factors has a limit any more.
     private async Task<List<JudgedRow>> WithoutLimit(List<JudgedRow> rows, CancellationToken ct)
     {
         if (rows.Count == 0 || await sources.DutiesOf(rows[0].OutletId, DayOf(rows[0]), ct) is not { } duties)

@@ -5,8 +5,8 @@ namespace Qingjian.Monitoring.Supervision.Rejudging;
 /// <param name="Value">The value of an exceedance or warning.</param>
 internal sealed record BriefVerdict(int? Hour, string Factor, byte Reason, decimal? Value, string? Unit = null, string? Limit = null);
 
-/// <summary>What an outlet's day was judged as before its flags or limits changed. It is stored before any reading changes and removed once the verdicts
-/// have been compared, so neither a crash nor a judge that comes first hides a change.</summary>
+/// <summary>The verdicts of an outlet's day before its flags or limits changed. The row is stored before any reading changes and removed once the verdicts have
+/// been compared, so neither a crash nor judging that runs first hides a change.</summary>
 internal sealed class RereadDay
 {
     public required string Id { get; init; }

@@ -9,8 +9,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Screen;
 
-/// <summary>At most one curve for an outlet: of what alarmed lately; else, where it lies above a limit or an alarm misses its data, of the factor
-/// nearest to its limit.</summary>
+/// <summary>At most one curve for an outlet: that of the factor with a recent alarm; otherwise, where the outlet is above a limit or has an alarm and missing
+/// data, that of the factor nearest to its limit.</summary>
 internal sealed class ScreenCurves(MonitoringDb db, ISources sources, JudgeFurnace furnaces, FurnaceSlots slots)
 {
     private const int Max = 200,
@@ -48,7 +48,7 @@ internal sealed class ScreenCurves(MonitoringDb db, ISources sources, JudgeFurna
         return new(row.Id, ReadSource.NameOf(code), QueryReadings.UnitOf(code), now, [.. hours]);
     }
 
-    // By five-minute means, as it is judged: the mean of an hour hides a dip.
+    // Uses five-minute means, as the judging does, because the mean of an hour hides a dip.
     private async Task<ShowOutlets.Curve?> OfFurnace(string outletId, CancellationToken ct)
     {
         var (today, clock) = (db.Today, BeijingTime.ClockOf(db.Now));

@@ -6,7 +6,7 @@ using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Monitoring.Supervision.Screen;
 
-/// <summary>Waste gas, waste water and what has come, for the command screen: the rows of 最新数据, counted.</summary>
+/// <summary>Counts the rows of 最新数据 for the command screen: waste gas, waste water and the arrival of data.</summary>
 internal static class ShowOutlets
 {
     /// <param name="All">Outlets of one medium that have a logger.</param>
@@ -23,7 +23,7 @@ internal static class ShowOutlets
         Tally Unjudged
     );
 
-    /// <param name="Running">Outlets of the division that do not stand still.</param>
+    /// <param name="Running">The outlets of the division that are not stopped.</param>
     /// <param name="Came">From how many of them each hour came, the oldest first.</param>
     internal sealed record Arrivals(string Division, int Running, IReadOnlyList<int> Came);
 
@@ -33,7 +33,7 @@ internal static class ShowOutlets
     internal sealed record Curve(string OutletId, string Factor, string Unit, LatestValue? Now, IReadOnlyList<decimal?> Values);
 
     /// <param name="Until">End of the newest hour that came; null when none did.</param>
-    /// <param name="Silent">Loggers.</param>
+    /// <param name="Silent">The loggers that are offline.</param>
     /// <param name="Curves">Of outlets that are above a limit or had an alarm lately.</param>
     internal sealed record Answer(
         DateTimeOffset? Until,
@@ -103,7 +103,7 @@ internal static class ShowOutlets
             );
     }
 
-    // Who has sent a later hour is not missing in the last that is due, as on the overview.
+    // An outlet that has sent a later hour does not count as missing in the last hour that is due, as on the overview.
     private static Arrivals Arrived(IGrouping<string, LatestRow> running, int due) =>
         new(
             running.Key,

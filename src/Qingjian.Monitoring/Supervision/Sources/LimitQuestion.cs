@@ -5,10 +5,10 @@ using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Supervision.Sources;
 
-/// <summary>Puts what Registry knows of an outlet into the question that the rulebook answers.</summary>
+/// <summary>Converts Registry's data on an outlet into the request for limits that the rulebook answers.</summary>
 internal static class LimitQuestion
 {
-    /// <summary>The question for the standards of one age; the permit's limits go with it.</summary>
+    /// <summary>Builds the request for the standards of one age, together with the permit's limits.</summary>
     public static LimitRequest Of(OutletDuties duties, IEnumerable<AppliedStandard> standards)
     {
         var chosen = standards.ToList();

@@ -4,7 +4,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Sources;
 
-/// <summary>Tells the list and the map how the lines of a source stand: the worst of its loggers in use.</summary>
+/// <summary>Gives the list and the map the link state of a source: the worst state of its loggers in use.</summary>
 internal sealed class LinkConditions(IStations stations, LinkBoard links, TimeProvider clock) : ISourceConditions
 {
     private static readonly SourceCondition Online = new("在线", "good", 10),
@@ -20,7 +20,7 @@ internal sealed class LinkConditions(IStations stations, LinkBoard links, TimePr
         {
             if (station.State != MonitorState.Active || !wanted.Contains(station.EnterpriseId))
                 continue;
-            // One that has never sent says nothing yet: the source is 未联网 until its first packet.
+            // A logger that has never sent gives no condition: the source is 未联网 until its first packet.
             var said = (links.Find(station.Mn)?.StateAt(station, now) ?? LinkState.Never) switch
             {
                 LinkState.Online => Online,

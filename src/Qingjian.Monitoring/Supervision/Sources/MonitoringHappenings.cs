@@ -6,7 +6,7 @@ using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Supervision.Sources;
 
-/// <summary>Tells the file of an enterprise of its supervision orders and of the days on which a limit was exceeded.</summary>
+/// <summary>Supplies an enterprise's file with its supervision orders and the days on which a limit was exceeded.</summary>
 internal sealed class MonitoringHappenings(MonitoringDb db) : ISourceHappenings
 {
     public IReadOnlyDictionary<string, Permission> Matters { get; } = new Dictionary<string, Permission> { ["order"] = Permission.ReadOrders, ["card"] = Permission.ReadOrders };

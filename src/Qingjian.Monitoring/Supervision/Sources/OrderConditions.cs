@@ -3,7 +3,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Sources;
 
-/// <summary>Tells the list and the map of open supervision orders: an exceedance that goes on before one that is overdue or only open.</summary>
+/// <summary>Gives the list and the map the condition from open supervision orders: an ongoing exceedance ranks above an order that is overdue or merely
+/// open.</summary>
 internal sealed class OrderConditions(MonitoringDb db, TimeProvider clock) : ISourceConditions
 {
     private static readonly SourceCondition Exceeding = new("超标", "bad", 90),

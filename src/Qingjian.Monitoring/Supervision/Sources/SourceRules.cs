@@ -12,7 +12,7 @@ namespace Qingjian.Monitoring.Supervision.Sources;
 /// <summary>Answers Registry from the factor catalogue of HJ 212 and the rulebook.</summary>
 internal sealed class SourceRules(ILawInForce law) : ISourceRules
 {
-    // Codes whose last two digits are a device number (e101xx) are entered with the number; they are no choice of a list.
+    // Codes whose last two digits are a device number (e101xx) are entered with the number, so they are not offered in the list.
     private readonly List<KnownFactor> factors =
     [
         .. Pollutants

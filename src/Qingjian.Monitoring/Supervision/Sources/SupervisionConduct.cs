@@ -5,7 +5,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Sources;
 
-/// <summary>Tells whose exceedance an officer has found to be true, who answered an order late, and who stood on the public list of cards.</summary>
+/// <summary>Reports whose exceedance an officer has upheld, who answered an order late, and who was on the public list of cards.</summary>
 internal sealed class SupervisionConduct(MonitoringDb db) : IConduct
 {
     private sealed record OrderTimes(string Id, string? EnterpriseId, string Number, DateTimeOffset? CheckedAt, DateTimeOffset? FirstDueAt);

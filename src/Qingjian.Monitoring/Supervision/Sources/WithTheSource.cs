@@ -2,7 +2,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Supervision.Sources;
 
-/// <summary>What the bureau of a source needs to supervise it. Cards, orders on production, samples and alarms stay with the bureau that made them.</summary>
+/// <summary>The tables that the bureau of a source needs to supervise it. Cards, orders on production, samples and alarms stay with the bureau that made
+/// them.</summary>
 internal static class WithTheSource
 {
     public static readonly SourceTables Tables = new(

@@ -22,7 +22,7 @@ internal static class CompareAreas
 
     /// <param name="Id">Division code, or id of the enterprise or outlet.</param>
     /// <param name="Over">Hours above a limit.</param>
-    /// <param name="Before">The same in the 30 days before; null when the house has no data of their first day.</param>
+    /// <param name="Before">Hours above a limit in the 30 days before; null when the installation has no data for the first of those days.</param>
     /// <param name="Transmission">传输率 in percent; null when nothing was due.</param>
     /// <param name="Rates">Console address of the rates.</param>
     /// <param name="OnTime">Percent answered in time of the orders that were answered or are due; null for none.</param>
@@ -71,7 +71,7 @@ internal static class CompareAreas
             .Select(o => new
             {
                 Place = new Place(o.Division, o.EnterpriseId, o.OutletId),
-                // One that may still be answered in time says nothing yet.
+                // An order that may still be answered in time does not count yet.
                 OnTime = o.FirstAnsweredAt == null && o.FirstDueAt >= now ? (bool?)null : o.FirstAnsweredAt != null && o.FirstAnsweredAt <= o.FirstDueAt,
             })
             .ToListAsync(ct);

@@ -37,7 +37,7 @@ internal static class CompareToday
     /// <param name="Until">End of the newest hour that came; null before the first.</param>
     /// <param name="Days">The same weekdays that the usual numbers are taken from.</param>
     /// <param name="Unjudged">Outlets with values that nobody judges.</param>
-    /// <param name="Compared">Outlets whose newest hour came and was held against a limit.</param>
+    /// <param name="Compared">Outlets whose newest hour arrived and was compared with a limit.</param>
     internal sealed record Today(
         Figure Over,
         Figure Overdue,
@@ -68,7 +68,7 @@ internal static class CompareToday
                 .Select(row => new { row.Day, row.Cells })
                 .ToListAsync(ct)
         ).ToLookup(row => row.Day, row => row.Cells);
-        // A weekday of which nothing came is none without exceedance.
+        // A weekday without any data must not count as a day without exceedance.
         var days = before.Where(counted.Contains).ToList();
         var over = await UsualDay.Count(
             db.Verdicts.AsNoTracking().InDivision(division).Where(HoursOver.Is).Where(v => v.StartAt >= since).Select(v => v.StartAt),
@@ -80,7 +80,7 @@ internal static class CompareToday
             days.Append(today),
             ct
         );
-        // Nor did a house that issued none yet hold back.
+        // Likewise, days before the installation issued its first order do not count as quiet days.
         var first = await db.Orders.AsNoTracking().MinAsync(order => (DateTimeOffset?)order.IssuedAt, ct);
         var issuing = days.FindAll(day => first is { } began && day >= BeijingTime.DayOf(began));
         var overdue = await db.Orders.AsNoTracking().InDivision(division).CountAsync(o => OrderStateMachine.Waiting.Contains(o.State) && o.DueAt < now, ct);

@@ -4,14 +4,14 @@ using Qingjian.Platform.Core.Overview;
 
 namespace Qingjian.Monitoring.Supervision.Today;
 
-/// <summary>近 30 天超限小时: each day with the way to its hours, and the days of heavy-pollution warnings.</summary>
+/// <summary>近 30 天超限小时: each day with a link to its hours, and the days of heavy-pollution warnings.</summary>
 internal static class ShowMonth
 {
     private const int Length = 30;
 
     /// <param name="Air">Hours of waste gas above a limit.</param>
     /// <param name="Water">Hours of waste water.</param>
-    /// <param name="Behind">Both together, with the way to them; null for a day of which no data came.</param>
+    /// <param name="Behind">Both together, with a link to them; null for a day without data.</param>
     internal sealed record DayHours(DateOnly Day, int Air, int Water, Figure? Behind);
 
     /// <summary>重污染天气预警 with production ordered down.</summary>

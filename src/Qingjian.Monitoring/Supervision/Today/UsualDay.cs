@@ -36,7 +36,7 @@ internal static class UsualDay
         return counts;
     }
 
-    /// <summary>Percent of the outlets with something due in an hour from which something came, of a counted day.</summary>
+    /// <summary>For each hour of a counted day, the percentage of the outlets with data due that sent any data.</summary>
     /// <param name="cells">One for each outlet, as <see cref="DayTransmission.Cells"/> keeps them.</param>
     public static decimal[] Online(IEnumerable<string> cells)
     {

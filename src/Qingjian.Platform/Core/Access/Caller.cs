@@ -4,7 +4,7 @@ namespace Qingjian.Platform.Core.Access;
 
 /// <summary>Who acts, in which post, and how far that post reaches.</summary>
 /// <param name="PersonId">Id of the person, or <c>system</c>.</param>
-/// <param name="Name">Name shown in time lines and papers.</param>
+/// <param name="Name">Name shown in history entries and papers.</param>
 /// <param name="PostId">The post in force, empty for the system.</param>
 /// <param name="PostTitle">Title of the post, e.g. 商州分局执法人员.</param>
 /// <param name="Role">Role of the post; null for the system.</param>
@@ -24,7 +24,7 @@ public sealed record Caller(
     string? Address
 )
 {
-    /// <summary>The house itself: scheduled work and listeners. Sees all areas.</summary>
+    /// <summary>The system user: scheduled work and event handlers. Sees all areas.</summary>
     public static Caller System { get; } = new("system", "系统", "", "系统自动", null, null, "", null, null);
 
     /// <summary>Nobody: signed out or public. Sees nothing that has an area.</summary>
@@ -33,33 +33,34 @@ public sealed record Caller(
     /// <summary>The whole code of the area of the post, as rows keep it: 611000 for a city, 000000 for all.</summary>
     public string DivisionCode => Division.PadRight(6, '0');
 
-    /// <summary>The id under which his account acted before it was joined to him; null for most.</summary>
+    /// <summary>The id under which the account acted before it was joined to this person; null for most.</summary>
     public string? FormerPersonId { get; init; }
 
     /// <summary>The former id, or the present one where there is none. A query, which cannot call <see cref="Is"/>, compares with both.</summary>
     public string FirstPersonId => FormerPersonId ?? PersonId;
 
-    /// <summary>Whether a stored id names him, also from before his account was joined to him.</summary>
+    /// <summary>Whether a stored id names this person, including the id from before the account was joined to the person.</summary>
     public bool Is(string? personId) => personId == PersonId || personId == FirstPersonId;
 
-    /// <summary>Whether one of some stored ids names him.</summary>
+    /// <summary>Whether any of some stored ids names this person.</summary>
     public bool IsAmong(IEnumerable<string?> personIds) => personIds.Contains(PersonId) || (FormerPersonId is not null && personIds.Contains(FormerPersonId));
 
     private static readonly FrozenSet<Permission> None = FrozenSet<Permission>.Empty;
 
-    /// <summary>The same person in each of his posts for enterprises, while he looks at all of them together; empty in one post. Together they speak for no
-    /// enterprise: <see cref="EnterpriseId"/> is empty then.</summary>
+    /// <summary>The same person in each of their enterprise posts, while viewing all of them together; empty in a single post. The combined caller represents
+    /// no enterprise, so <see cref="EnterpriseId"/> is empty then.</summary>
     public IReadOnlyList<Caller> Together { get; init; } = [];
 
     /// <summary>Ids of the enterprises that are looked at together.</summary>
     public IReadOnlyList<string> Enterprises => [.. Together.Select(each => each.EnterpriseId!)];
 
-    /// <summary>His posts in this area between which he need not switch, this one among them; empty where he works in one alone.</summary>
+    /// <summary>The person's posts in this area that can be used without switching, including this one; empty where the person works in one post
+    /// alone.</summary>
     public IReadOnlyList<JoinedPost> Posts { get; init; } = [];
 
     private FrozenSet<Permission>? OfAllPosts { get; init; }
 
-    /// <summary>The same person with the duties of all his <see cref="Posts"/>. It is for reading: whatever is written is written in one post.</summary>
+    /// <summary>The same person with the permissions of all his <see cref="Posts"/>. Only for reading: every write is made in one post.</summary>
     public Caller InAllPosts() =>
         Posts.Count == 0 || OfAllPosts is not null ? this : this with { OfAllPosts = Posts.SelectMany(post => Access.Permissions.Of(post.Role)).ToFrozenSet() };
 
@@ -80,13 +81,13 @@ public sealed record Caller(
                     }
                 );
 
-    /// <summary>The same person in the first of his posts of which something holds, or else in this one.</summary>
+    /// <summary>The same person in the first of their posts that meets a condition, or else in this post.</summary>
     public Caller InPostThat(Func<Caller, bool> holds) => InEachPost().FirstOrDefault(holds) ?? InEachPost().First();
 
-    /// <summary>What the key of another system may do, in the place of the duties of a role; null for people.</summary>
+    /// <summary>What the key of another system may do, in place of the permissions of a role; null for people.</summary>
     public FrozenSet<Permission>? Granted { get; init; }
 
-    /// <summary>Duties of the post in force.</summary>
+    /// <summary>Permissions of the current post.</summary>
     public FrozenSet<Permission> Duties =>
         (Granted ?? OfAllPosts) is { } given ? given
         : Together.Count > 0 ? Together.SelectMany(each => each.Duties).ToFrozenSet()
@@ -96,25 +97,25 @@ public sealed record Caller(
     /// <summary>A post of another authority or of a third party, which sees no more than the bureau hands to it.</summary>
     public bool IsOutside => Role is Access.Role.Police or Access.Role.Prosecutor or Access.Role.ThirdParty or Access.Role.GuestOfficer;
 
-    /// <summary>He dispatches or approves visits, and so knows those that are planned in his area.</summary>
+    /// <summary>Whether the caller dispatches or approves visits, and so knows those planned in the area.</summary>
     public bool HeadsVisits => May(Permission.DispatchTasks) || May(Permission.ApproveFiling);
 
-    /// <summary>Of clues and tasks he reads only his own, as a grid worker does.</summary>
+    /// <summary>Whether the caller reads only their own clues and tasks, as a grid worker does.</summary>
     public bool OnlyReports => May(Permission.ReadOwnReports) && !May(Permission.ReadClues);
 
-    /// <summary>He may read the numbers by which faulty data are detected and visits are aimed.</summary>
+    /// <summary>Whether the caller may read the thresholds by which faulty data are detected and visits are targeted.</summary>
     public bool KnowsThresholds => May(Permission.ReadSettings);
 
-    /// <summary>Whether what he states counts at once: officials speak for themselves, for enterprises only who may sign.</summary>
+    /// <summary>Whether the caller's statements count at once: always for officials, and for an enterprise only if the caller may sign.</summary>
     public bool Signs => Together.Count > 0 ? Together.All(each => each.Signs) : EnterpriseId is null || May(Permission.SignStatements);
 
-    /// <summary>Whether something of an enterprise, or of none, is his to see; where it lies is asked besides.</summary>
+    /// <summary>Whether the caller may see a row of the given enterprise, or of none. The row's area is checked separately.</summary>
     public bool Sees(string? enterpriseId) => EnterpriseId is null || EnterpriseId == enterpriseId || Together.Any(each => each.EnterpriseId == enterpriseId);
 
-    /// <summary>The enterprise that a form is about: his own, or the one he names where he has no single one.</summary>
+    /// <summary>The enterprise that a form is about: the caller's own, or the one named where the caller has no single enterprise.</summary>
     public string? SpeaksFor(string? named) => string.IsNullOrEmpty(EnterpriseId) ? named : EnterpriseId;
 
-    /// <summary>Whoever acts on something of an enterprise does so in his post there.</summary>
+    /// <summary>The caller in their post with the given enterprise, in which any action on that enterprise's data is taken.</summary>
     public Caller For(string? enterpriseId) => Together.FirstOrDefault(each => each.EnterpriseId == enterpriseId) ?? this;
 
     /// <summary>One caller for several posts of a person with enterprises.</summary>
@@ -129,7 +130,7 @@ public sealed record Caller(
         return posts[0] with { PostTitle = $"{posts.Count}家企业", Division = area, EnterpriseId = "", Together = posts };
     }
 
-    /// <summary>Whether the post holds a duty. The system holds all.</summary>
+    /// <summary>Whether the post holds a permission. The system user holds all.</summary>
     public bool May(Permission permission) => this == System || Duties.Contains(permission);
 }
 
@@ -154,19 +155,19 @@ public sealed class CallerContext
     /// <summary>Nobody until the sign-in middleware or a background scope says otherwise.</summary>
     public Caller Current { get; set; } = Caller.Nobody;
 
-    /// <summary>Label of sources that the request is narrowed to: only what belongs to one that bears it is seen. Null for all.</summary>
+    /// <summary>The label of sources that the request is narrowed to: only rows of sources with that label are visible. Null for all.</summary>
     public string? Segment { get; set; }
 
     /// <summary>Nobody waits for the answer, so nothing may be written, not even that it was read.</summary>
     public bool OnlyReads { get; set; }
 
-    /// <summary>Id of the thing whose page the request reads: it is found although it was withdrawn.</summary>
+    /// <summary>Id of the entity whose page the request reads: that entity is found even if it was withdrawn.</summary>
     internal string? OpenedId { get; set; }
 
     /// <summary>Ids of the tasks that the present request has read; null where looks are not recorded.</summary>
     internal HashSet<string>? TasksRead { get; set; }
 
-    /// <summary>The fact being heard, so that its receipt is written in the listener's own transaction.</summary>
+    /// <summary>The event being handled, so that its receipt is written in the handler's own transaction.</summary>
     internal Events.Receipt? Receipt { get; set; }
 
     /// <summary>What an enterprise states by the present request; null for every other request.</summary>

@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Core.Access;
 
-/// <summary>What the bureau has said of itself.</summary>
+/// <summary>The facts that the bureau has recorded about itself.</summary>
 public interface IOffice
 {
     /// <summary>Whether it has recorded that its administrators may hold further posts.</summary>

@@ -1,9 +1,10 @@
 namespace Qingjian.Platform.Core.Access;
 
-/// <summary>A row with fields that not all its readers may know. Its list and its page pass it through this; such a field is no column of the export.</summary>
+/// <summary>A row with fields that not all its readers may see. Its list and its page pass the row through this interface; such a field is not a column of the
+/// export.</summary>
 public interface IShownByReader<out TRow>
 {
-    /// <summary>The row as he reads it.</summary>
+    /// <summary>The row as the given reader may see it.</summary>
     TRow ShownTo(Caller reader);
 }
 

@@ -55,7 +55,7 @@ public enum Permission
     ManageSettings,
     ReadApiKeys,
 
-    /// <summary>To read by what the house works: law files, dictionaries, time limits, the table of roles.</summary>
+    /// <summary>To read the rules by which the program works: law files, dictionaries, time limits, the table of roles.</summary>
     ReadSettings,
     ReadAudit,
     ReadEvidence,
@@ -78,7 +78,7 @@ public enum Permission
     /// <summary>To answer a transfer for the police, or to enter their answer from its paper.</summary>
     AnswerTransfers,
 
-    /// <summary>The same for the prosecutor.</summary>
+    /// <summary>To answer a transfer for the prosecutor, or to enter the prosecutor's answer from its paper.</summary>
     SuperviseTransfers,
 
     /// <summary>To keep quotas, and the files of officers beyond name and certificate.</summary>
@@ -90,10 +90,11 @@ public enum Permission
     /// <summary>To register, lend, calibrate and scrap equipment.</summary>
     KeepEquipment,
 
-    /// <summary>To keep the forms of upper platforms, send batches in them, read their receipts, and receive parcels of lower houses.</summary>
+    /// <summary>To maintain the forms of upper platforms, send batches in them, read their receipts, and receive parcels from lower-level
+    /// installations.</summary>
     ReportUpward,
 
-    /// <summary>To mend what an upper platform asks for or has refused; without <see cref="ReportUpward"/> only of one's own matters.</summary>
+    /// <summary>To correct what an upper platform asks for or has refused; without <see cref="ReportUpward"/> only for one's own matters.</summary>
     MendReturns,
 
     /// <summary>To read the clues that one reported, the tasks that one was given, and the grids. Part of <see cref="ReadClues"/>.</summary>
@@ -121,7 +122,7 @@ public enum Permission
     JoinCampaigns,
 }
 
-/// <summary>Which role holds which duty. The separation of handling, review and decision is in this table and, per case, in the acts.</summary>
+/// <summary>Which role holds which permission. The separation of handling, review and decision is in this table and, per case, in the actions.</summary>
 public static class Permissions
 {
     private static readonly Permission[] Reading =
@@ -267,7 +268,7 @@ public static class Permissions
         [Role.Prosecutor] = Set(Permission.SignedIn, Permission.ReadTransfers, Permission.SuperviseTransfers),
     }.ToFrozenDictionary();
 
-    /// <summary>Some duties with those that are part of them.</summary>
+    /// <summary>The given permissions, with those that they include.</summary>
     public static FrozenSet<Permission> Set(params IEnumerable<Permission> permissions) =>
         permissions
             .SelectMany(
@@ -282,9 +283,9 @@ public static class Permissions
             )
             .ToFrozenSet();
 
-    /// <summary>Whether an enterprise states something by it, which has to be signed for.</summary>
+    /// <summary>Whether an enterprise uses the permission to make a statement, which has to be signed for.</summary>
     internal static bool IsStating(Permission permission) => Stating.Contains(permission);
 
-    /// <summary>The duties of a role.</summary>
+    /// <summary>The permissions of a role.</summary>
     public static FrozenSet<Permission> Of(Role role) => Table[role];
 }

@@ -1,9 +1,9 @@
 namespace Qingjian.Platform.Core.Access;
 
-/// <summary>What each duty lets somebody do, as an administrator reads it.</summary>
+/// <summary>What each permission lets somebody do, as an administrator reads it.</summary>
 public static class PermissionLabels
 {
-    /// <summary>Every duty, in the order in which they are shown.</summary>
+    /// <summary>All permissions, in the order in which they are shown.</summary>
     public static IReadOnlyList<(string Group, Permission Duty, string Words)> All { get; } =
     [
         ("通用", Permission.SignedIn, "登录，看自己的待办和消息订阅"),

@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Core.Access;
 
-/// <summary>What a post is. One person may hold several posts (<see cref="JoinedPost"/>); a role gives duties, the post gives the area.</summary>
+/// <summary>What a post is. One person may hold several posts (<see cref="JoinedPost"/>); a role gives permissions, the post gives the area.</summary>
 public enum Role
 {
     /// <summary>局领导: approves filing, decides.</summary>

@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Audit;
 
-/// <summary>One record of the audit trail. Appended, never edited: there is no act that changes or removes one.</summary>
+/// <summary>One record of the audit log. Appended, never edited: no action changes or removes a record.</summary>
 public sealed class AuditRow
 {
     /// <summary>Monotonic counter.</summary>

@@ -12,7 +12,7 @@ public sealed class AuditTrail
     /// <summary>Records something seen or done that changes no business row.</summary>
     public Task Record(AuditRecord audit, CancellationToken ct) => db.Commit(audit, ct);
 
-    /// <summary>Records a look at planned visits that are withheld from the caller, and that he is shown all the same.</summary>
+    /// <summary>Records a look at planned visits that are normally withheld from the caller but are shown in this case.</summary>
     public Task ShownVisits(IReadOnlyList<string> taskIds) => VisitLooks.Note(db, db.ComingVisits.Where(visit => taskIds.Contains(visit.ObjectId)));
 
     /// <summary>Records a refusal. <paramref name="why"/> is the code and message told to the person.</summary>

@@ -9,7 +9,7 @@ namespace Qingjian.Platform.Core.Audit;
 /// <param name="At">The first time on that day.</param>
 public sealed record VisitLook(string Name, string Post, DateTimeOffset At);
 
-/// <summary>Who looked at a planned visit, on its page, in a list or in an export: one record of the audit trail for each person, visit and day.</summary>
+/// <summary>Who looked at a planned visit, on its page, in a list or in an export: one audit record for each person, visit and day.</summary>
 public static class VisitLooks
 {
     private const string Kind = "task.look";
@@ -39,7 +39,7 @@ public static class VisitLooks
         var read = context.TasksRead = [];
         http.Response.OnStarting(() => Write(http, reader, read));
         await next(http);
-        // An answer that is written while its rows are read.
+        // Covers an answer that is streamed while its rows are still being read.
         await Write(http, reader, read);
     }
 
@@ -63,7 +63,7 @@ public static class VisitLooks
         var first = await visits.Select(visit => new { visit.ObjectId, visit.Number }).ToListAsync();
         if (first.Count == 0)
             return;
-        // Asked by the ids alone: given the day, PostgreSQL may read all of today's audit trail.
+        // Queried by the ids alone: given the day, PostgreSQL may read all of today's audit log.
         var ids = first.ConvertAll(visit => visit.ObjectId);
         var looks = db.Audit.Where(row => ids.Contains(row.ObjectId) && row.Kind == Kind && row.PersonId == person).GroupBy(row => row.ObjectId);
         var today = await looks.Where(same => same.Max(row => row.At) >= since).Select(same => same.Key).ToHashSetAsync();

@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Core.Bulk;
 
-/// <summary>Finds the route of an act among the endpoints of the program.</summary>
+/// <summary>Finds the route of an action among the endpoints of the program.</summary>
 internal sealed class ActionRoutes(EndpointDataSource endpoints)
 {
     private readonly Lazy<ILookup<object, RouteEndpoint>> routes = new(() =>
@@ -16,7 +16,7 @@ internal sealed class ActionRoutes(EndpointDataSource endpoints)
         ).ToLookup(each => each.Row, each => each.endpoint)
     );
 
-    /// <summary>The pattern with <c>{id}</c> at which this caller takes it; null where it has no such route.</summary>
+    /// <summary>The route pattern with <c>{id}</c> at which this caller takes the action; null where the action has no such route.</summary>
     public string? Of(object row, Caller caller) =>
         routes
             .Value[row]

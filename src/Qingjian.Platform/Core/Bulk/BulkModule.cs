@@ -5,14 +5,14 @@ using Qingjian.Platform.Operations.SettingsPage;
 
 namespace Qingjian.Platform.Core.Bulk;
 
-/// <summary>Acts on many things (configuration section <c>BulkActions</c>).</summary>
+/// <summary>Bulk actions (configuration section <c>BulkActions</c>).</summary>
 public sealed class BulkOptions
 {
-    /// <summary>How many of the things that are approved together are named to be read first; nought names none.</summary>
+    /// <summary>How many of the entities that are approved together are named to be read first; zero names none.</summary>
     public int ReadFirst { get; set; } = 2;
 }
 
-/// <summary>批量办理: the check, the act, and its setting on the page 系统设置.</summary>
+/// <summary>批量办理: the check, the bulk action, and its setting on the page 系统设置.</summary>
 internal static class BulkModule
 {
     private const string Section = "ManyActs";

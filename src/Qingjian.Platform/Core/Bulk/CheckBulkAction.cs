@@ -5,25 +5,25 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Core.Bulk;
 
-/// <summary>Says for some things of any kinds what the caller can do to which of them, and why not to the others. It changes nothing.</summary>
+/// <summary>For a set of entities of any types, says which actions the caller can take on which of them, and why not on the others. Changes nothing.</summary>
 internal static class CheckBulkAction
 {
     public const int Max = 1000;
 
     internal sealed record Request(IReadOnlyList<string> Ids);
 
-    /// <param name="Versions">By id, to be sent with the act. What is not here has no act for this caller, or he does not find it.</param>
-    /// <param name="Acts">Of each kind, those that are open on at least one of its things.</param>
+    /// <param name="Versions">By id, to be sent with the action. An entity that is missing here has no action for this caller, or he cannot find it.</param>
+    /// <param name="Acts">For each entity type, the actions that are available on at least one of its entities.</param>
     internal sealed record Answer(IReadOnlyDictionary<string, long> Versions, IReadOnlyList<Offer> Acts);
 
-    /// <param name="Type">Kind of the things.</param>
-    /// <param name="Act">Name of the act, or of a chain of acts.</param>
+    /// <param name="Type">Entity type.</param>
+    /// <param name="Act">Name of the action, or of a chain of actions.</param>
     /// <param name="Word">Chinese word for the button.</param>
-    /// <param name="Usual">It moves things on and wants no reason.</param>
-    /// <param name="Path">The route of a single thing, whose body it takes; null for one that is only taken singly.</param>
+    /// <param name="Usual">The action moves the entities forward and needs no reason.</param>
+    /// <param name="Path">The route for a single entity, whose body the bulk action takes; null for an action that is only taken singly.</param>
     /// <param name="Asks">What is filled in once for all.</param>
     /// <param name="Text">Where that is a single text, its field.</param>
-    /// <param name="Can">Ids of the things on which nothing stands in the way.</param>
+    /// <param name="Can">Ids of the entities on which nothing blocks the action.</param>
     /// <param name="Cannot">The others of this kind.</param>
     /// <param name="ReadFirst">Of those that can be approved, some to be read first. They are the same for a person all day.</param>
     internal sealed record Offer(
@@ -73,7 +73,7 @@ internal static class CheckBulkAction
 
     public static Refusal TooMany(int max, int asked) => Refusal.Of("too-many-things", $"一次最多{max}项，现在是{asked}项。请缩小范围，分几次办理。");
 
-    // Ticking one more row, or asking again, does not draw anew.
+    // A stable random sort key, so that ticking one more row, or asking again, does not draw a different sample.
     private static string Lot(PlatformDb db, string id) =>
         Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes($"{db.Caller.PersonId} {db.Today.DayNumber} {id}")));
 
@@ -89,12 +89,12 @@ internal static class CheckBulkAction
         };
 }
 
-/// <summary>Why an act cannot be done, or was not done, to one of many things.</summary>
-/// <param name="Id">Of the thing.</param>
+/// <summary>Why an action cannot be taken, or was not taken, on one of many entities.</summary>
+/// <param name="Id">Id of the entity.</param>
 /// <param name="Code">That of the single route, or <c>taken-singly</c>.</param>
 /// <param name="Why">Chinese.</param>
 /// <param name="Errors">Messages by field, where the fault lies in the body.</param>
-/// <param name="MendPath">Console address of the form in which the cause is mended.</param>
+/// <param name="MendPath">Console address of the form in which the cause can be fixed.</param>
 internal sealed record NotDone(string Id, string Code, string Why, IReadOnlyDictionary<string, string[]>? Errors, string? MendPath)
 {
     public static NotDone Of(string id, Refusal why) => new(id, why.Code, why.Message, why.Fields, why.Path);

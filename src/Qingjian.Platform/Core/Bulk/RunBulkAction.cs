@@ -4,23 +4,23 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Core.Bulk;
 
-/// <summary>One act on many things. For each it calls the act's own route, so each has the checks, the commit and the records of a single act, and
-/// one that is refused leaves the others as they are.</summary>
+/// <summary>One action on many entities. Calls the action's own route for each entity, so each has the checks, the commit and the records of a single action,
+/// and a refusal for one leaves the others unaffected.</summary>
 internal static class RunBulkAction
 {
     public const int Max = 200;
 
-    /// <param name="Type">Kind of the things.</param>
-    /// <param name="Act">Name of the act or chain, as the check gives it.</param>
+    /// <param name="Type">Entity type.</param>
+    /// <param name="Act">Name of the action or chain, as the check gives it.</param>
     /// <param name="Things">Each with the version that was shown.</param>
     /// <param name="Body">The body of the single route without its version; the same for all.</param>
     internal sealed record Request(string Type, string Act, IReadOnlyList<Target> Things, IReadOnlyDictionary<string, JsonElement>? Body = null);
 
     internal sealed record Target(string Id, long Version);
 
-    /// <param name="Done">Ids of those to which it was done.</param>
+    /// <param name="Done">Ids of the entities on which the action was taken.</param>
     /// <param name="Kept">Ids of those whose statement now waits for the signature of the enterprise.</param>
-    /// <param name="Refused">Those to which it was not done, or of a chain only a part.</param>
+    /// <param name="Refused">The entities on which the action was refused, or on which only part of a chain was done.</param>
     /// <param name="Untried">Ids of those that were not reached because the sign-in ran out or has to be confirmed; they can be sent again.</param>
     internal sealed record Answer(List<string> Done, List<string> Kept, List<NotDone> Refused, List<string> Untried);
 
@@ -28,7 +28,7 @@ internal static class RunBulkAction
     {
         if (request.Things.Count > Max)
             return CheckBulkAction.TooMany(Max, request.Things.Count);
-        // It writes nothing itself: the route of each act finds the post that allows it.
+        // This handler writes nothing itself: the route of each action finds the post that allows the action.
         caller.Current = caller.Current.InAllPosts();
         var kind = http.RequestServices.GetServices<IBulkActions>().FirstOrDefault(each => each.StateMachine.Type == request.Type);
         if (kind?.Suits(request.Act, caller.Current) is not { } suits)
@@ -51,7 +51,7 @@ internal static class RunBulkAction
                 (status == StatusCodes.Status202Accepted ? answer.Kept : answer.Done).Add(entity.Id);
             else if (status is not (StatusCodes.Status400BadRequest or StatusCodes.Status401Unauthorized or StatusCodes.Status428PreconditionRequired))
                 answer.Refused.Add(NotDone.Of(entity.Id, why));
-            // These are about the call, not the thing.
+            // These statuses are about the request, not the entity.
             else if (answer.Done.Count + answer.Kept.Count == 0)
                 return why.WithStatus(status);
             else

@@ -35,8 +35,8 @@ public static class ClockHoldModule
         return watch.Notice;
     }
 
-    /// <summary>Confirms the date for a command. Programs that run learn of it within a second.</summary>
-    /// <returns>Why not, or null.</returns>
+    /// <summary>Confirms the date from the command line. Running programs learn of it within a second.</summary>
+    /// <returns>A refusal, or null when the date is confirmed.</returns>
     public static async Task<Refusal?> ConfirmDate(this IServiceProvider services, DateOnly today, CancellationToken ct)
     {
         await using var scope = services.AsSystem();

@@ -7,8 +7,8 @@ using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Platform.Core.Clocks;
 
-/// <summary>Notices that the clock of this machine was set, by holding it against the timer that only runs, and writes it into the audit trail. All
-/// recurring jobs run then, for other things are due by the new time.</summary>
+/// <summary>Notices that the clock of this machine was set, by comparing it with the monotonic timer, and writes that into the audit log. All recurring jobs
+/// run then, because different work is due by the new time.</summary>
 internal sealed partial class ClockJumps(
     TimeProvider clock,
     Jobs jobs,
@@ -26,7 +26,7 @@ internal sealed partial class ClockJumps(
     private readonly Queue<AuditRecord> unwritten = [];
     private (DateTimeOffset Time, long Timer) last = (clock.GetUtcNow(), clock.GetTimestamp());
 
-    /// <summary>One look. A jump that cannot be written now is written at a later one.</summary>
+    /// <summary>Checks the clock once. A jump that cannot be recorded now is recorded at a later check.</summary>
     public async Task Look(CancellationToken ct)
     {
         var (timer, now) = (clock.GetTimestamp(), clock.GetUtcNow());

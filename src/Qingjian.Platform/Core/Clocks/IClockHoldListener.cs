@@ -4,7 +4,7 @@ namespace Qingjian.Platform.Core.Clocks;
 /// </summary>
 public interface IClockHoldListener
 {
-    /// <summary>Does what follows from it.</summary>
+    /// <summary>Reacts to the beginning or the end of the hold.</summary>
     /// <param name="held">False when the clock is trusted again.</param>
     /// <param name="ct">Cancels.</param>
     Task Changed(bool held, CancellationToken ct);

@@ -5,7 +5,7 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Platform.Core.Clocks;
 
-/// <summary>Tells the system administrator for a day that the clock of a machine of the house was set.</summary>
+/// <summary>Shows the system administrator for a day that the clock of one of the installation's machines was set.</summary>
 internal sealed class JumpInbox(PlatformDb db, CallerContext caller) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["系统"];

@@ -3,11 +3,12 @@ using System.Runtime.InteropServices;
 
 namespace Qingjian.Platform.Core.Clocks;
 
-/// <summary>Watches the clock of this machine. A wrong one refuses the data of loggers, breaks the signatures of robots and falsifies every deadline. Others
-/// say what time it is: the servers that messages go to, the database, the loggers, and the kernel, which knows whether a time server sets it.</summary>
+/// <summary>Watches the clock of this machine. A wrong clock makes the program refuse the data of loggers, breaks the signatures of robots and falsifies every
+/// deadline. The witnesses of the time are the servers that messages go to, the database and the loggers; the kernel knows whether a time server sets the
+/// clock.</summary>
 public sealed class MachineClock(TimeProvider clock, Func<bool>? synchronized = null)
 {
-    /// <summary>A witness is believed for so long.</summary>
+    /// <summary>How long the time reported by a witness is taken into account.</summary>
     private static readonly TimeSpan Remembered = TimeSpan.FromHours(12);
 
     private readonly ConcurrentDictionary<string, (DateTimeOffset At, TimeSpan Off)> _witnesses = new();
@@ -16,8 +17,8 @@ public sealed class MachineClock(TimeProvider clock, Func<bool>? synchronized = 
     /// <summary>Differences up to this are no fault.</summary>
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
 
-    /// <summary>Somebody says what time it is.</summary>
-    /// <param name="witness">Chinese name, as people are told it.</param>
+    /// <summary>Records the time that a witness reports.</summary>
+    /// <param name="witness">The witness's Chinese name, as shown to people.</param>
     /// <param name="time">The present moment by its clock.</param>
     public void Hear(string witness, DateTimeOffset time)
     {
@@ -25,11 +26,11 @@ public sealed class MachineClock(TimeProvider clock, Func<bool>? synchronized = 
         _witnesses[witness] = (now, time - now);
     }
 
-    /// <summary>A witness that has no more to say.</summary>
+    /// <summary>Removes a witness that no longer reports the time.</summary>
     public void Forget(string witness) => _witnesses.TryRemove(witness, out _);
 
-    /// <summary>Who says that this clock is wrong, and by how much; null while it counts as right. One that a time server sets, or that as many witnesses
-    /// confirm as deny, is right.</summary>
+    /// <summary>Returns which witnesses say that this clock is wrong, and by how much; null while it counts as right. The clock is right if a time server sets
+    /// it, or if at least as many witnesses confirm it as contradict it.</summary>
     public Doubt? Doubted()
     {
         var now = clock.GetUtcNow();
@@ -57,7 +58,7 @@ public sealed class MachineClock(TimeProvider clock, Func<bool>? synchronized = 
         : off.TotalMinutes >= 1 ? $"{off.TotalMinutes:0}分钟"
         : $"{off.TotalSeconds:0}秒";
 
-    // The call only reads while the first field, the settings to change, is nought. 5 means that nothing sets the clock.
+    // The call only reads as long as the first field, the settings to change, is zero. The result 5 means that nothing sets the clock.
     private static bool SetByTimeServer()
     {
         if (!OperatingSystem.IsLinux())

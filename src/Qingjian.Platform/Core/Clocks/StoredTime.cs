@@ -38,7 +38,7 @@ internal sealed record StoredTime(DateTimeOffset At, long Confirmations, string?
     public static Task Withdraw(MainDatabase database, string program, CancellationToken ct) =>
         database.Execute("UPDATE platform_clock SET held_by = NULL, notice = NULL WHERE held_by = @p0", ct, program);
 
-    /// <summary>A person says which day it is. If the clock shows that day, its time becomes the stored one; otherwise this says why not.</summary>
+    /// <summary>A person confirms which day it is. If the clock shows that day, its time becomes the stored time; otherwise a refusal is returned.</summary>
     /// <param name="how">Added to the audit record, e.g. （命令行）.</param>
     public static async Task<Refusal?> Confirm(PlatformDb db, DateOnly today, string how, CancellationToken ct)
     {

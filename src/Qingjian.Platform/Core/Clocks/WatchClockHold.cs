@@ -56,7 +56,7 @@ internal sealed partial class WatchClockHold(
         hold.Expect(records is [var last] && (last > now || now - last > MaxAfterLastRecord) ? last : now);
     }
 
-    /// <summary>One look. What cannot be written now is written at a later one.</summary>
+    /// <summary>Checks the clock once. Whatever cannot be written now is written at a later check.</summary>
     public async Task Look(CancellationToken ct)
     {
         await mutex.WaitAsync(ct);

@@ -18,14 +18,14 @@ internal sealed class AskCorrection(
     private const int LongestReason = 500,
         MaxValues = 50;
 
-    /// <param name="ObjectId">Id of the thing.</param>
-    /// <param name="Version">Version of the thing that the page was shown.</param>
+    /// <param name="ObjectId">Id of the entity.</param>
+    /// <param name="Version">Version of the entity that the page was given.</param>
     /// <param name="Purpose">更正 or 撤回.</param>
     /// <param name="Values">The fields that change.</param>
     /// <param name="Declined">The choices that were unticked.</param>
-    /// <param name="Cause">The kind of slip.</param>
+    /// <param name="Cause">The kind of entry mistake.</param>
     /// <param name="Reason">Why, in words; a preview needs none.</param>
-    /// <param name="FileIds">What shows the right value.</param>
+    /// <param name="FileIds">Attachments that prove the right value.</param>
     internal sealed record Request(
         string ObjectId,
         long Version,
@@ -39,7 +39,7 @@ internal sealed class AskCorrection(
 
     /// <param name="Changes">Old beside new.</param>
     /// <param name="Consequences">What follows, is to be decided, and stays.</param>
-    /// <param name="Line">What the time line will say.</param>
+    /// <param name="Line">What the history entry will say.</param>
     /// <param name="ApprovalWhy">Why others rely on it; null where nobody does.</param>
     /// <param name="Approvers">Names of those who can approve; empty where it takes effect at once.</param>
     internal sealed record Previewed(
@@ -64,7 +64,7 @@ internal sealed class AskCorrection(
 
     public static Task<Outcome<Asked>> Handle(Request request, AskCorrection input, CancellationToken ct) => input.Make(request, ct);
 
-    /// <summary>Puts the line of each thing on its time line, as a part of the act that makes the correction.</summary>
+    /// <summary>Adds each entity's entry to its history, as a part of the action that makes the correction.</summary>
     public static void Note(Correction correction, TriedCorrection tried, UnitOfWork work)
     {
         var people = correction.DecidedBy is null ? "" : $"（{correction.AskedBy}申请，{correction.DecidedBy}批准）";
@@ -168,10 +168,11 @@ internal sealed class AskCorrection(
         }
     }
 
-    // In a small team the only head may be the one who asks: then a colleague is the second person. Where there is nobody at all, it takes effect.
+    // In a small team the only head may be the requester; a colleague is then the second person. Where there is nobody at all, the correction takes effect at
+    // once.
     private async Task<Approval> ApprovalOf(TriedCorrection tried, Caller caller, CancellationToken ct)
     {
-        // A secret is not kept anywhere while it would wait.
+        // A secret needs no approval, because there is nowhere to store it while the request would wait.
         if (tried.Secret || tried.Run.Reliances.Count == 0 || options.Value.Approver == CorrectionApprover.Nobody)
             return new(null, [], []);
         var division = Level(tried, caller);

@@ -9,7 +9,7 @@ namespace Qingjian.Platform.Core.Corrections;
 /// <param name="Word">As people read it.</param>
 public sealed record CorrectionChoice(string Key, string Word);
 
-/// <summary>One field of a thing that can be corrected. Values travel as text.</summary>
+/// <summary>One correctable field of an entity. Values are passed as text.</summary>
 internal sealed class CorrectedField<T>(string name, PropertyInfo? property, FormFieldAttribute formField)
 {
     public string Key { get; } = JsonNamingPolicy.CamelCase.ConvertName(name);
@@ -19,19 +19,19 @@ internal sealed class CorrectedField<T>(string name, PropertyInfo? property, For
     /// <summary>Null for a part, and for a secret, which is kept elsewhere and never shown.</summary>
     public PropertyInfo? Property => property;
 
-    /// <summary>Of a value within the thing: what it is, and what it holds now.</summary>
+    /// <summary>For a value nested in the entity: what it is, and what it holds now.</summary>
     public CorrectedPart? Part { get; set; }
     public bool IsSecret => property is null && Part is null;
     public List<Func<T, Caller, bool>> Conditions { get; } = [];
 
-    /// <summary>The control of the page, where the type does not say it.</summary>
+    /// <summary>The page's input control, where it does not follow from the type.</summary>
     public string? Control { get; set; }
 
-    /// <summary>Of an enterprise: the property that holds its name.</summary>
+    /// <summary>For an enterprise field: the property that holds the enterprise's name.</summary>
     public PropertyInfo? Name { get; set; }
     public Func<IServiceProvider, T, CancellationToken, Task<IEnumerable<CorrectionChoice>>>? Options { get; set; }
 
-    /// <summary>Its text may lead to an informant: audit trail and evidence log get a digest of it.</summary>
+    /// <summary>The field's text may identify an informant: audit log and evidence log get a digest of it.</summary>
     public bool Guarded { get; set; }
 
     private Type Type =>
@@ -79,7 +79,7 @@ internal sealed class CorrectedField<T>(string name, PropertyInfo? property, For
             var other => Written(other),
         };
 
-    /// <summary>Reads what was sent, and holds it to the rules of the entry form.</summary>
+    /// <summary>Parses the value that was sent, and validates it by the rules of the entry form.</summary>
     public Refusal? Read(string sent, IReadOnlyList<CorrectionChoice>? choices, DateOnly today, out object? value)
     {
         var text = UserInput.Text(sent);

@@ -1,7 +1,7 @@
 namespace Qingjian.Platform.Core.Corrections;
 
-/// <summary>A value that is no property of the thing, but of something within it: the day of a service, the amount of a payment.</summary>
-/// <param name="Key">Names it in a request, and goes on naming the same while that waits. Begins with a small letter.</param>
+/// <summary>A value that is not a property of the entity, but of something nested in it: the day of a service, the amount of a payment.</summary>
+/// <param name="Key">Identifies the value in a request, and must stay the same while the request waits. Begins with a small letter.</param>
 /// <param name="Of">What it belongs to, in Chinese, e.g. a paper by title and number.</param>
 /// <param name="Label">Chinese label.</param>
 /// <param name="Value">A text, day, instant, flag or amount. Its type decides how it is filled in.</param>

@@ -65,33 +65,34 @@ internal enum ConsequenceKind
 /// <param name="Key">Name of the field; empty for what only comes along with another, such as the address of an enterprise.</param>
 /// <param name="Label">Chinese label.</param>
 /// <param name="Old">As people read it.</param>
-/// <param name="New">The same.</param>
+/// <param name="New">The new value as a form sends it.</param>
 /// <param name="OldValue">As a form sends it.</param>
-/// <param name="NewValue">The same.</param>
+/// <param name="NewValue">The new value as a form sends it.</param>
 internal sealed record CorrectedValue(string Key, string Label, string Old, string New, string OldValue = "", string NewValue = "");
 
 /// <summary>What a correction does to something else, or leaves alone.</summary>
-/// <param name="Kind">Which of the four.</param>
+/// <param name="Kind">The kind of consequence.</param>
 /// <param name="Subject">What it is about, e.g. a task by its number.</param>
 /// <param name="Text">What happens to it.</param>
 /// <param name="Choice">Of something to decide: the words beside its box, which also name it in a request.</param>
 /// <param name="Chosen">The box is ticked.</param>
 internal sealed record CorrectionConsequence(ConsequenceKind Kind, string Subject, string Text, string? Choice = null, bool Chosen = false);
 
-/// <summary>更正 or 撤回 of one thing: what was asked, by whom and why, and who approved it. Every module maps it, so that it commits with the thing.</summary>
+/// <summary>更正 or 撤回 of one entity: what was requested, by whom and why, and who approved it. Every module maps this class, so that a correction commits with
+/// its entity.</summary>
 internal sealed class Correction : IStateful<CorrectionState>
 {
     [UnderSeal]
     public required string Id { get; init; }
 
-    /// <summary>That of the thing; until it takes effect that of the asker, where he is of a bureau above.</summary>
+    /// <summary>The entity's division; until the correction takes effect the requester's, if he belongs to a higher bureau.</summary>
     public required string Division { get; set; }
     public required string ObjectType { get; init; }
 
     [SealedWith, NamesVisit]
     public required string ObjectId { get; init; }
 
-    /// <summary>Chinese word for the kind of the thing, its number and target, and its page.</summary>
+    /// <summary>Chinese label of the entity type, the entity's number and target, and its page.</summary>
     public required string Kind { get; init; }
     public required string Title { get; init; }
     public required string Path { get; init; }
@@ -100,12 +101,12 @@ internal sealed class Correction : IStateful<CorrectionState>
     /// <summary>E.g. 更正被反映方.</summary>
     public required string Summary { get; init; }
 
-    /// <summary>State of the thing when this was asked.</summary>
+    /// <summary>State of the entity when the correction was requested.</summary>
     public required string ObjectState { get; init; }
     public IReadOnlyList<CorrectedValue> Changes { get; init; } = [];
     public IReadOnlyList<CorrectionConsequence> Consequences { get; set; } = [];
 
-    /// <summary>Ids of all things that it changes, each between bars.</summary>
+    /// <summary>Ids of all entities that the correction changes, each between bars.</summary>
     public required string Touches { get; init; }
     public CorrectionCause Cause { get; init; }
     public required string Reason { get; init; }
@@ -114,11 +115,11 @@ internal sealed class Correction : IStateful<CorrectionState>
     public required string AskedBy { get; init; }
     public DateTimeOffset AskedAt { get; init; }
 
-    /// <summary>Whoever holds one of these may approve, except who asked.</summary>
+    /// <summary>Anybody who holds this permission or the other approver's may approve, except the requester.</summary>
     public Permission Approver { get; init; }
     public Permission? OtherApprover { get; init; }
 
-    /// <summary>Why a second person has to agree; null where nobody relies on the thing yet.</summary>
+    /// <summary>Why a second person has to agree; null where nobody relies on the entity yet.</summary>
     public string? ApprovalWhy { get; init; }
     public string? DecidedBy { get; set; }
     public DateTimeOffset? DecidedAt { get; set; }

@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Core.Corrections;
 
-/// <summary>What one correction gathers from all things that it touches. It runs whole for a preview too, which then forgets the changes.</summary>
+/// <summary>What one correction gathers from all entities that it touches. It runs in full for a preview too, which then discards the changes.</summary>
 internal sealed class CorrectionRun(string id, IServiceProvider services, IReadOnlyList<string> declined, CancellationToken ct)
 {
     public string Id => id;
@@ -15,20 +15,20 @@ internal sealed class CorrectionRun(string id, IServiceProvider services, IReadO
     public bool IsPreview { get; init; }
     public bool IsApproved { get; init; }
 
-    /// <summary>How the lines of the things that follow name the first, e.g. 举报件.</summary>
+    /// <summary>What the history entries of the dependent entities call the first entity, e.g. 举报件.</summary>
     public string Word { get; set; } = "";
     public List<CorrectedValue> Changes { get; } = [];
     public List<CorrectionConsequence> Consequences { get; } = [];
     public List<string> Reliances { get; } = [];
     public Dictionary<string, object> Parts { get; } = [];
 
-    /// <summary>Each puts the line of one thing on its time line, as a part of the given act and with the given reason.</summary>
+    /// <summary>Each adds one entity's entry to its history, as a part of the given action and with the given reason.</summary>
     public List<Action<UnitOfWork, string>> Lines { get; } = [];
     public string Touches => NameList.Of(Parts.Keys.Order(StringComparer.Ordinal));
 }
 
-/// <summary>One thing while it is corrected or withdrawn. Rules change further rows through it, and say what follows.</summary>
-/// <typeparam name="T">The thing.</typeparam>
+/// <summary>One entity while it is corrected or withdrawn. Rules change further rows through this context, and state the consequences.</summary>
+/// <typeparam name="T">The entity type.</typeparam>
 public sealed class CorrectionContext<T>
     where T : class, IStateful
 {
@@ -48,16 +48,16 @@ public sealed class CorrectionContext<T>
         Work = workflow.BeginChange(entity, "correction", "更正", run.Stop).WithReason(run.Reason);
         var entry = workflow.Db.Entry(entity);
         before = entry.Properties.ToDictionary(each => each.Metadata.Name, each => each.CurrentValue);
-        // Its version moves in any case: whoever has the old page open is told.
+        // The version is raised in any case, so that anybody who has the old page open gets a conflict.
         entry.Property(each => each.Version).IsModified = true;
         run.Parts[entity.Id] = this;
         run.Lines.Add(Note);
     }
 
-    /// <summary>The thing, with its new values.</summary>
+    /// <summary>The entity, with its new values.</summary>
     public T Entity { get; }
 
-    /// <summary>For papers, facts and acts that go along. Its line and reason are written by the correction.</summary>
+    /// <summary>For accompanying papers, events and actions. Its history entry and reason are written by the correction.</summary>
     public UnitOfWork Work { get; }
 
     /// <summary>Why it is corrected.</summary>
@@ -67,7 +67,8 @@ public sealed class CorrectionContext<T>
         set => run.Reason = value;
     }
 
-    /// <summary>Nothing of this run is kept. It hides no informant in what was typed: that would tell, without a record, which of some names is his.</summary>
+    /// <summary>Nothing of this run is stored. It does not mask informants in the typed text, because that would reveal, without a record, which of several
+    /// names is the informant's.</summary>
     public bool IsPreview => run.IsPreview;
 
     /// <summary>The caller is the one who approves it, not the one who asked.</summary>
@@ -81,13 +82,13 @@ public sealed class CorrectionContext<T>
     /// <summary>The new value of a part, or the given one where it is not corrected.</summary>
     public TValue Part<TValue>(string key, TValue was) => Entered.TryGetValue(key, out var value) ? (TValue)value : was;
 
-    /// <summary>Gives a part its new value, where that follows from another thing and is not typed.</summary>
+    /// <summary>Gives a part its new value, where that value follows from another entity and is not typed.</summary>
     public void Enter(string key, object value) => Entered[key] = value;
 
-    /// <summary>Whether a part is corrected whose key begins so.</summary>
+    /// <summary>Whether a part whose key has the given prefix is being corrected.</summary>
     public bool HasPart(string beginning) => Entered.Keys.Any(key => key.StartsWith(beginning, StringComparison.Ordinal));
 
-    /// <summary>A service, or a class that is made of services.</summary>
+    /// <summary>Returns a service, or an instance of a class that is constructed from services.</summary>
     public TService Get<TService>() => ActivatorUtilities.GetServiceOrCreateInstance<TService>(run.Services);
 
     /// <summary>What a property held before.</summary>
@@ -96,7 +97,7 @@ public sealed class CorrectionContext<T>
     /// <summary>Whether one of some properties has another value now.</summary>
     public bool Changed(params string[] properties) => properties.Any(name => !Equals(before[name], workflow.Db.Entry(Entity).Property(name).CurrentValue));
 
-    /// <summary>Gives a property another value, also an init-only one. With a label, both values stand on the time line of the thing.</summary>
+    /// <summary>Gives a property another value, also an init-only one. With a label, both values appear in the entity's history.</summary>
     public CorrectionContext<T> Set<TValue>(Expression<Func<T, TValue>> property, TValue value, string? label = null, bool guarded = false)
     {
         var entry = workflow.Db.Entry(Entity).Property(property);
@@ -105,14 +106,14 @@ public sealed class CorrectionContext<T>
         return label is null || old == now ? this : AddHistory(label, old, now, guarded);
     }
 
-    /// <summary>Puts an old and a new value on the time line of the thing.</summary>
+    /// <summary>Adds an old and a new value to the entity's history.</summary>
     public CorrectionContext<T> AddHistory(string label, string old, string now, bool guarded = false)
     {
         told.Add((new("", label, old, now), guarded));
         return this;
     }
 
-    /// <summary>Another thing of the same module that changes with this one. It gets a line of its own, in the same commit.</summary>
+    /// <summary>Another entity of the same module that changes with this one. It gets its own history entry, in the same commit.</summary>
     public CorrectionContext<TOther> With<TOther>(TOther other)
         where TOther : class, IStateful
     {
@@ -120,8 +121,8 @@ public sealed class CorrectionContext<T>
         return run.Parts.GetValueOrDefault(other.Id) as CorrectionContext<TOther> ?? new(run, other);
     }
 
-    /// <summary>Takes the thing out of all lists, counts and inboxes; with <paramref name="listed"/> it only gets its line, and ends by an act of its
-    /// own.</summary>
+    /// <summary>Takes the entity out of all lists, counts and inboxes; with <paramref name="listed"/> it only gets its history entry, and is ended by an action
+    /// of its own.</summary>
     public void Withdraw(bool listed = false)
     {
         if (!withdrawn && !listed)
@@ -129,16 +130,16 @@ public sealed class CorrectionContext<T>
         withdrawn = true;
     }
 
-    /// <summary>Says what changes with it.</summary>
+    /// <summary>Notes something that changes with the correction.</summary>
     public void NoteConsequence(string subject, string text) => Add(new(ConsequenceKind.Follows, subject, text));
 
-    /// <summary>Says what was done against the law, if the new values are true, and what to do about it. It is corrected all the same.</summary>
+    /// <summary>Notes what was done against the law if the new values are true, and what to do about it. The correction is still made.</summary>
     public void Unlawful(string subject, string text) => Add(new(ConsequenceKind.Unlawful, subject, text));
 
     /// <summary>Says what stays as it is.</summary>
     public void NoteUnchanged(string subject, string text) => Add(new(ConsequenceKind.Unchanged, subject, text));
 
-    /// <summary>Offers something to decide, and says whether it is to be done. It is, unless the person unticks it.</summary>
+    /// <summary>Offers an optional consequence, and returns whether it is to be carried out. It is, unless the person unticks it.</summary>
     public bool Decide(string subject, string text, string choice)
     {
         var chosen = !run.Declined.Contains(choice);
@@ -166,7 +167,7 @@ public sealed class CorrectionContext<T>
         }
     }
 
-    /// <summary>The line that its time line gets.</summary>
+    /// <summary>The entry that the entity's history gets.</summary>
     internal string Line()
     {
         var values = told.Select(each => each.Value.Label + (each.Guarded ? "（前后内容见更正记录）" : $"：{Difference(each.Value.Old, each.Value.New)}"));

@@ -10,8 +10,8 @@ namespace Qingjian.Platform.Core.Corrections;
 /// <summary>A field with the value that it is to get; empty text empties it.</summary>
 internal sealed record CorrectionEntry(string Key, string Value);
 
-/// <summary>What is to be done to one thing.</summary>
-/// <param name="ObjectId">Id of the thing.</param>
+/// <summary>What is to be done to one entity.</summary>
+/// <param name="ObjectId">Id of the entity.</param>
 /// <param name="Purpose">更正 or 撤回.</param>
 /// <param name="Values">The fields that change.</param>
 /// <param name="Declined">What was offered to decide and is not wanted.</param>
@@ -31,7 +31,7 @@ internal sealed record CorrectionWish(
 /// <summary>A correction that was made on the tracked rows, and is not committed.</summary>
 internal sealed record TriedCorrection(CorrectionRun Run, InboxSummary Standing, string Division, string State, long Version, string Line, bool Secret);
 
-/// <summary>The corrections of one kind of thing, for code that serves all kinds.</summary>
+/// <summary>The corrections of one entity type, for code that serves all types.</summary>
 internal interface ICorrectionKind
 {
     /// <summary>Null where this installation does not have the kind.</summary>
@@ -42,12 +42,12 @@ internal interface ICorrectionKind
     /// <summary>Whether the text of a field may quote an informant.</summary>
     bool Quotes(string key);
 
-    /// <summary>The desk of corrections on the context of the thing, so that both commit together.</summary>
+    /// <summary>The correction workflow on the entity's database context, so that correction and entity commit together.</summary>
     Workflow<Correction> DeskOf(IServiceProvider services);
 
     Task<CorrectionOffer?> Offer(IServiceProvider services, string id, bool withFields, CancellationToken ct);
 
-    /// <summary>Why a waiting request no longer fits its thing; null while it does.</summary>
+    /// <summary>Why a waiting request no longer fits its entity; null while it does.</summary>
     Task<string?> Stale(IServiceProvider services, Correction request, CancellationToken ct);
 
     /// <summary>Changes the tracked rows. The caller commits or forgets them.</summary>
@@ -62,7 +62,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
 {
     private readonly StateMachine<T>? stateMachine = stateMachines.FirstOrDefault();
 
-    // Read at the first use: the start would pay for every kind.
+    // Built at first use, so that the start-up does not pay for every kind.
     private readonly Lazy<CorrectionRules<T>> rules = new(() =>
     {
         var all = new CorrectionRules<T>();
@@ -128,12 +128,12 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         if (!approved)
             workflow.Db.StandInPostThat(Suits);
         var (db, caller) = (workflow.Db, workflow.Db.Caller);
-        // Whoever corrects nothing of this kind may not be allowed to read it either, so he does not learn what the id names.
+        // A caller who may not correct this kind may not be allowed to read it either, so the answer does not reveal what the id names.
         if (await db.Set<T>().FirstOrDefaultAsync(each => each.Id == wish.ObjectId, ct) is not { } entity || !(approved || Suits(caller)))
             return Refusal.Of(CorrectionsModule.Missing, "没有找到这条记录，它可能已经撤回，或不在您的管辖范围内。");
         if (!approved && !IsOwn(entity, caller))
             return Refusal.OfCaller("correction-others", $"这个{stateMachine!.Label}不由您的岗位或单位登记，请找登记它的人{wish.Purpose.InChinese()}。");
-        // What depends on the person was asked of whoever made the request.
+        // The checks that depend on the person were already made for the requester.
         var asker = approved ? Caller.System : caller;
         if (Bar(entity, asker) is { } bar)
             return Refusal.Of("correction-barred", bar);
@@ -191,7 +191,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         var (entity, lookups) = (correction.Entity, run.Services.GetRequiredService<ICorrectionLookups>());
         var asked = new List<(CorrectedField<T> Field, IReadOnlyList<CorrectionChoice>? Choices, object? Value, string Old, string OldValue)>();
         var fields = await FieldsOf(run.Services, entity, run.Stop);
-        // Everything is read against the thing as it was, before anything is set.
+        // All values are read against the entity as it was, before any is set.
         foreach (var entry in wish.Values.DistinctBy(each => each.Key))
         {
             if (fields.Find(each => each.Key == entry.Key) is not { } field || !field.IsOpen(entity, asker))
@@ -272,7 +272,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         return null;
     }
 
-    // What holds for every act on the thing holds here too: a complaint hides its informant in the new texts and in the reason.
+    // What applies to every action on the entity applies here too: a complaint hides its informant in the new texts and in the reason.
     private static async Task Screen(CorrectionContext<T> correction, CorrectionRun run)
     {
         if (run.IsPreview || run.Services.GetService<IAfterEachAction<T>>() is not { } after)
@@ -292,7 +292,8 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
             ? (await lookups.Firm(id, ct))?.Name ?? "辖区以外的企业"
             : field.Shown(entity, choices, lookups);
 
-    // One's own slip is put right at once, as long as nobody has built on it. A head may also correct what others entered, but not withdraw it alone.
+    // A user's own entry mistake is corrected at once, as long as nobody has relied on the entry. A head may also correct what others entered, but not withdraw
+    // it alone.
     private async Task<string?> Others(ModuleDb db, string id, bool withdraws, CancellationToken ct)
     {
         var steps = await db.Set<Step>()
@@ -306,7 +307,7 @@ internal sealed class CorrectionKind<T>(IEnumerable<StateMachine<T>> stateMachin
         return entered || (!withdraws && db.Caller.HeadsVisits) ? null : $"这个{stateMachine!.Label}不是申请人登记的";
     }
 
-    // Guests of a shared thing only watch.
+    // Guests of a shared entity may only view it.
     private static bool IsOwn(T entity, Caller caller) => entity is IInstallationWide || entity.Division.StartsWith(caller.Division, StringComparison.Ordinal);
 
     private string? Bar(T entity, Caller caller) => Rules.Bars.Select(why => why(entity, caller)).FirstOrDefault(why => why is not null);

@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Core.Corrections;
 
-/// <summary>Finds the rules of a thing.</summary>
+/// <summary>Finds the correction rules of an entity.</summary>
 internal sealed class CorrectionKinds(IEnumerable<ICorrectionKind> all, PlatformDb db)
 {
     public ICorrectionKind? Of(string? type) => type is null ? null : all.FirstOrDefault(kind => kind.StateMachine?.Type == type);

@@ -3,19 +3,19 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Corrections;
 
-/// <summary>What the caller can do about a slip in one thing, and what was done. The page of every thing asks for it.</summary>
+/// <summary>What the caller can do about an entry mistake in one entity, and what was done. Every entity's page requests this.</summary>
 /// <param name="Withdrawn">It was withdrawn.</param>
-/// <param name="Corrects">He may correct it, or ask for that.</param>
-/// <param name="Withdraws">The same of withdrawing it.</param>
+/// <param name="Corrects">The caller may correct it, or request a correction.</param>
+/// <param name="Withdraws">The caller may withdraw it, or request its withdrawal.</param>
 internal sealed record CorrectionOffer(bool Withdrawn, bool Corrects, bool Withdraws)
 {
-    /// <summary>Why not, and which acts of its own page serve instead.</summary>
+    /// <summary>Why the entity cannot be corrected or withdrawn here, and which actions on its own page serve instead.</summary>
     public IReadOnlyList<string> Advice { get; init; } = [];
 
     /// <summary>The corrections that touch it, the latest first.</summary>
     public IReadOnlyList<Earlier> Corrections { get; init; } = [];
 
-    /// <summary>The thing with its fields, where they were asked for.</summary>
+    /// <summary>The entity with its fields, if they were requested.</summary>
     public Subject? Thing { get; init; }
 
     internal sealed record Earlier(string Id, string Summary, CorrectionState State, string AskedBy, DateTimeOffset AskedAt);
@@ -35,7 +35,7 @@ internal sealed record CorrectionOffer(bool Withdrawn, bool Corrects, bool Withd
     /// <param name="Label">Chinese label.</param>
     /// <param name="Control">How it is filled in, e.g. <c>day</c>.</param>
     /// <param name="Value">Its present value as a request writes it.</param>
-    /// <param name="Shown">The same as people read it.</param>
+    /// <param name="Shown">The present value as people read it.</param>
     /// <param name="Required">It cannot be emptied.</param>
     /// <param name="Most">Most characters.</param>
     /// <param name="Choices">What it is chosen from.</param>
@@ -52,11 +52,11 @@ internal sealed record CorrectionOffer(bool Withdrawn, bool Corrects, bool Withd
         Picker Picks
     )
     {
-        /// <summary>Of a value within the thing: what it belongs to. Its label begins with that.</summary>
+        /// <summary>For a value nested in the entity: what the value belongs to. Its label begins with that.</summary>
         public string? Of { get; init; }
     }
 
-    // The page asks of whatever it shows: of what has no life, or is not the caller's to see, nothing is offered.
+    // The page asks about whatever it shows: nothing is offered for an entity that has no state machine, or that the caller may not see.
     public static async Task<Ok<CorrectionOffer>> Read(string id, bool? fields, CorrectionKinds kinds, PlatformDb db, HttpContext http, CancellationToken ct)
     {
         if (await kinds.OfEntity(id, ct) is not { } kind || await kind.Offer(http.RequestServices, id, fields == true, ct) is not { } offer)

@@ -7,11 +7,10 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Core.Corrections;
 
-/// <summary>
-/// How slips in one kind of thing are put right. It says of 更正 and of 撤回 each one of three things: how it is done here, which acts of the thing's own life
-/// do it, or why it cannot be done. A field is held to the <see cref="FormFieldAttribute"/> of its property.
-/// </summary>
-/// <typeparam name="T">The thing.</typeparam>
+/// <summary>How entry mistakes in one entity type are corrected. For each of 更正 and 撤回 the rules give one of three answers: how it is done here, which actions
+/// of the entity's own state machine do it, or why it cannot be done. A field is validated against the <see cref="FormFieldAttribute"/> of its
+/// property.</summary>
+/// <typeparam name="T">The entity type.</typeparam>
 public sealed class CorrectionRules<T>
     where T : class, IStateful
 {
@@ -45,7 +44,7 @@ public sealed class CorrectionRules<T>
         return this;
     }
 
-    /// <summary>A field that a later act fills in. It can be corrected once it has a value, and not be emptied.</summary>
+    /// <summary>A field that a later action fills in. It can be corrected once it has a value, but not emptied.</summary>
     public CorrectionRules<T> LaterField<TValue>(Expression<Func<T, TValue>> property)
     {
         var field = Field(property).Fields[^1];
@@ -53,7 +52,8 @@ public sealed class CorrectionRules<T>
         return While(entity => field.ValueOf(entity).Length > 0);
     }
 
-    /// <summary>The enterprise that it is about. Its name and the division of the thing follow, and it moves from one file to the other.</summary>
+    /// <summary>The enterprise that the entity is about. The enterprise's name and the entity's division change with it, and the entity moves from one
+    /// enterprise's file to the other's.</summary>
     public CorrectionRules<T> Firm(Expression<Func<T, string?>> id, Expression<Func<T, string?>>? name)
     {
         var field = Field(id).Fields[^1];
@@ -68,51 +68,54 @@ public sealed class CorrectionRules<T>
     public CorrectionRules<T> Secret(string name, string label, int max, bool phone = false) =>
         With(() => Fields.Add(new(name, null, new FormFieldAttribute(label) { MaxLength = max, Phone = phone })));
 
-    /// <summary>Values within the thing, as many as it has. <see cref="AfterChange"/> reads them by <see cref="CorrectionContext{T}.Part"/> and stores them.</summary>
+    /// <summary>Values nested in the entity, as many as it has. <see cref="AfterChange"/> reads them by <see cref="CorrectionContext{T}.Part"/> and stores
+    /// them.</summary>
     public CorrectionRules<T> Parts(Func<T, IEnumerable<CorrectedPart>> parts) => With(() => PartSources.Add((_, entity, _) => Task.FromResult(parts(entity))));
 
-    /// <summary>The same where a class that is made of services has to look them up.</summary>
+    /// <summary>Nested values that a class constructed from services has to look up.</summary>
     public CorrectionRules<T> Parts<TFinder>(Func<TFinder, T, CancellationToken, Task<IEnumerable<CorrectedPart>>> parts) =>
         With(() => PartSources.Add((services, entity, ct) => parts(ActivatorUtilities.GetServiceOrCreateInstance<TFinder>(services), entity, ct)));
 
-    /// <summary>The field before this is chosen from a list.</summary>
+    /// <summary>The preceding field is chosen from a list.</summary>
     public CorrectionRules<T> Among(Func<IServiceProvider, T, CancellationToken, Task<IEnumerable<CorrectionChoice>>> options) =>
         With(() => Fields[^1].Options = options);
 
-    /// <summary>The field before this is filled in with another control of the pages, named as <c>AskedInput</c> names it.</summary>
+    /// <summary>The preceding field is filled in with another control of the pages, named as <c>AskedInput</c> names it.</summary>
     public CorrectionRules<T> Picked(string control) => With(() => Fields[^1].Control = control);
 
-    /// <summary>The field before this can be corrected only while something holds.</summary>
+    /// <summary>The preceding field can be corrected only while a condition holds.</summary>
     public CorrectionRules<T> While(Func<T, bool> holds) => With(() => Fields[^1].Conditions.Add((entity, _) => holds(entity)));
 
-    /// <summary>The field before this is for those with a further duty.</summary>
+    /// <summary>The preceding field is only for callers with a further permission.</summary>
     public CorrectionRules<T> Only(Permission permission) => With(() => Fields[^1].Conditions.Add((_, caller) => caller.May(permission)));
 
-    /// <summary>The text of the field before this may lead to an informant: audit trail and evidence log get its digest alone.</summary>
+    /// <summary>The text of the preceding field may identify an informant: audit log and evidence log get only its digest.</summary>
     public CorrectionRules<T> Guarded() => With(() => Fields[^1].Guarded = true);
 
     /// <summary>Nothing is corrected or withdrawn here while something holds. The sentence says why, and what to do instead.</summary>
     public CorrectionRules<T> NotWhen(Func<T, bool> holds, string why) => With(() => Bars.Add((entity, _) => holds(entity) ? why : null));
 
-    /// <summary>The same for some callers.</summary>
+    /// <summary>Nothing is corrected or withdrawn here by the callers for whom a condition holds.</summary>
     public CorrectionRules<T> NotFor(Func<T, Caller, bool> holds, string why) =>
         With(() => Bars.Add((entity, caller) => caller != Caller.System && holds(entity, caller) ? why : null));
 
-    /// <summary>Others rely on the thing while this holds, so a second person approves. They also do once somebody else has acted on it.</summary>
+    /// <summary>Others rely on the entity while this condition holds, so a second person approves. They also rely on it once somebody else has acted on
+    /// it.</summary>
     public CorrectionRules<T> ReliedOn(Func<T, bool> holds, string why) => With(() => Reliances.Add(entity => holds(entity) ? why : null));
 
-    /// <summary>Rules that the corrected thing has to meet. One that it broke before stands in the way only when its field is corrected.</summary>
+    /// <summary>Rules that the corrected entity has to meet. A rule that it already broke blocks the correction only when that rule's field is
+    /// corrected.</summary>
     public CorrectionRules<T> Meets(Rule<T>[] rules) => With(() => RuleLists.Add(_ => rules));
 
-    /// <summary>The same where a class that is made of services has the list.</summary>
+    /// <summary>Rules that the corrected entity has to meet, supplied by a class constructed from services.</summary>
     public CorrectionRules<T> Meets<TRules>(Func<TRules, T, IEnumerable<Rule<T>>> rules) =>
         With(() => RuleLists.Add(correction => rules(correction.Get<TRules>(), correction.Entity)));
 
-    /// <summary>Runs when the new values are set: checks them further, and changes and names what follows. It saves nothing.</summary>
+    /// <summary>Runs when the new values are set: checks them further, and makes and describes the consequent changes. It saves nothing.</summary>
     public CorrectionRules<T> AfterChange(Func<CorrectionContext<T>, Task<Refusal?>> follow) => With(() => AfterCorrection.Add(follow));
 
-    /// <summary>It can be withdrawn as entered by mistake. The thing has to be <see cref="Storage.IWithdrawable"/>.</summary>
-    /// <param name="follow">Changes and names what follows.</param>
+    /// <summary>The entity can be withdrawn as entered by mistake. It has to be <see cref="Storage.IWithdrawable"/>.</summary>
+    /// <param name="follow">Makes and describes the consequent changes.</param>
     public CorrectionRules<T> Withdraws(Func<CorrectionContext<T>, Task<Refusal?>>? follow = null)
     {
         CanWithdraw = true;
@@ -124,10 +127,10 @@ public sealed class CorrectionRules<T>
     /// <summary>It is not withdrawn while something holds. The sentence says why, and what to do instead.</summary>
     public CorrectionRules<T> KeptWhen(Func<T, bool> holds, string why) => With(() => WithdrawalBars.Add(entity => holds(entity) ? why : null));
 
-    /// <summary>These acts of its life correct it.</summary>
+    /// <summary>These actions of its state machine correct the entity.</summary>
     public CorrectionRules<T> CorrectedBy(params string[] acts) => With(() => CorrectingActs.AddRange(acts));
 
-    /// <summary>These acts of its life withdraw it.</summary>
+    /// <summary>These actions of its state machine withdraw the entity.</summary>
     public CorrectionRules<T> WithdrawnBy(params string[] acts) => With(() => WithdrawingActs.AddRange(acts));
 
     /// <summary>Why it, or the rest of it, is not corrected. People read this sentence.</summary>

@@ -43,7 +43,7 @@ internal static class CorrectionSettings
 
     internal sealed record Choice(long Version, CorrectionApprover Approver);
 
-    /// <summary>The duties that approve; each further line counts where nobody but the asker holds one of the line before.</summary>
+    /// <summary>The permissions that may approve; each further level applies where nobody but the requester holds a permission of the level before.</summary>
     public static IEnumerable<Permission[]> Ladder(CorrectionApprover approver)
     {
         if (approver == CorrectionApprover.Leader)

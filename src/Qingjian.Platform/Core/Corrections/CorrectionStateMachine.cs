@@ -5,11 +5,11 @@ using static Qingjian.Platform.Core.Corrections.CorrectionState;
 
 namespace Qingjian.Platform.Core.Corrections;
 
-/// <summary>A request waits for a second person. Who that is stands in its row, so the acts ask it themselves.</summary>
+/// <summary>A request waits for a second person. The request's row says who that is, so the actions check this themselves.</summary>
 internal static class CorrectionStateMachine
 {
     public static readonly StateMachine<Correction, CorrectionState> Table = new StateMachine<Correction, CorrectionState>("correction", "更正申请")
-        // Its route takes it on the context of the thing.
+        // The route of this action runs it on the database context of the corrected entity.
         .SystemAction<ApproveCorrection, EmptyRequest>("approve", "批准", Transition.From(Waiting).To(Done), Permission.ReadCases)
         .UserAction<RefuseCorrection, ReasonRequest>("refuse", "不予批准", Permission.ReadCases, Transition.From(Waiting).To(Refused))
         .UserAction<EmptyRequest>("take-back", "取消申请", Permission.SignedIn, Transition.From(Waiting).To(TakenBack), (request, caller) =>
@@ -32,7 +32,7 @@ internal sealed class RefuseCorrection : EntityAction<Correction, ReasonRequest>
     }
 }
 
-/// <summary>批准: the correction is made anew on things as they stand now, and all of it is committed with the approval.</summary>
+/// <summary>批准: the correction is made anew on the entities as they are now, and all of it is committed with the approval.</summary>
 internal sealed class ApproveCorrection(CorrectionKinds kinds, IServiceProvider services) : EntityAction<Correction, EmptyRequest>
 {
     public static async Task<Refusal?> Handle(

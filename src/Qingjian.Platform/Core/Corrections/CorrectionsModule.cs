@@ -10,12 +10,12 @@ using Qingjian.Platform.Operations.Health.Alarms;
 
 namespace Qingjian.Platform.Core.Corrections;
 
-/// <summary>更正 and 撤回 of things with a life.</summary>
+/// <summary>更正 and 撤回 of entities with a state machine.</summary>
 public static class CorrectionsModule
 {
     internal const string Missing = "not-found";
 
-    /// <summary>Says how slips in a kind of thing are put right. Several declarations of one kind add up.</summary>
+    /// <summary>Declares how entry mistakes in an entity type are corrected. Several declarations for one type add up.</summary>
     public static IServiceCollection Corrects<T>(this IServiceCollection services, Action<CorrectionRules<T>> declare)
         where T : class, IStateful
     {
@@ -23,7 +23,7 @@ public static class CorrectionsModule
         return services.AddSingleton(new CorrectionsOf<T>(declare));
     }
 
-    /// <summary>Whether a request that would change a thing waits for its approval.</summary>
+    /// <summary>Whether a request that would change an entity waits for its approval.</summary>
     public static Task<bool> AwaitsCorrection(this ModuleDb db, string id, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(db);
@@ -31,7 +31,8 @@ public static class CorrectionsModule
         return db.Set<Correction>().IgnoreQueryFilters().AnyAsync(each => each.State == CorrectionState.Waiting && each.Touches.Contains(named), ct);
     }
 
-    /// <summary>Ids of the corrections of some things, whoever may read them. They tell what the things tell, and are sealed with them.</summary>
+    /// <summary>Ids of the corrections of some entities, whoever may read them. Corrections reveal the same as their entities, and are sealed with
+    /// them.</summary>
     public static Task<List<string>> CorrectionIds(this ModuleDb db, IReadOnlyList<string> entities, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(db);

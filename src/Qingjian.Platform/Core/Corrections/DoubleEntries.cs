@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Access;
 
 namespace Qingjian.Platform.Core.Corrections;
 
-/// <summary>What a form holds, as far as it tells one matter from another.</summary>
+/// <summary>The contents of a form that distinguish one matter from another.</summary>
 /// <param name="EnterpriseId">The enterprise, where one was chosen.</param>
 /// <param name="Division">The county, where none was.</param>
 /// <param name="Place">The place or whoever is meant, as it was typed.</param>
@@ -18,13 +18,13 @@ public sealed record EnteredMatter(string? EnterpriseId = null, string? Division
 /// <param name="Matter">What it is about.</param>
 public sealed record LikelyDouble(string Number, string State, string Path, DateTimeOffset At, EnteredMatter Matter);
 
-/// <summary>The matters of one kind among which a double is looked for.</summary>
-/// <param name="Type">Kind of the thing, as in its steps.</param>
-/// <param name="Reads">Duty of whoever may be shown them.</param>
+/// <summary>The matters of one kind that are searched for duplicates.</summary>
+/// <param name="Type">Entity type, as in its history entries.</param>
+/// <param name="Reads">Permission needed to be shown these matters.</param>
 /// <param name="Near">Those that are open or recent, at the same enterprise or in the same county.</param>
 public sealed record DoubleSource(string Type, Permission Reads, Func<IServiceProvider, EnteredMatter, CancellationToken, Task<List<LikelyDouble>>> Near)
 {
-    /// <summary>Any of them at the same enterprise is a double, whatever its text.</summary>
+    /// <summary>Any such matter at the same enterprise is a duplicate, whatever its text.</summary>
     public bool FirmSuffices { get; init; }
 }
 
@@ -45,7 +45,8 @@ internal static class DoubleEntries
         private readonly HashSet<(char, char)> place = Pairs(matter.Place),
             text = Pairs(matter.Text);
 
-        /// <summary>Whether two say much the same of one enterprise or place, or the very same in one county without naming different ones.</summary>
+        /// <summary>Whether two matters have similar texts about one enterprise or place, or nearly identical texts in one county without naming different
+        /// enterprises or places.</summary>
         public bool IsLike(Compared other)
         {
             if (!string.IsNullOrEmpty(matter.EnterpriseId) && !string.IsNullOrEmpty(other.matter.EnterpriseId))

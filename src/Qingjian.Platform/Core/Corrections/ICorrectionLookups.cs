@@ -9,7 +9,7 @@ namespace Qingjian.Platform.Core.Corrections;
 /// <param name="Facts">What tells it from one with a similar name, each with its label.</param>
 public sealed record CorrectedFirm(string Id, string Name, string Division, IReadOnlyList<(string Label, string Text)> Facts);
 
-/// <summary>What corrections ask of the room that keeps sources, places and posts.</summary>
+/// <summary>What corrections need from the module that stores sources, places and posts.</summary>
 public interface ICorrectionLookups
 {
     /// <summary>An enterprise of the caller's area; null for any other.</summary>
@@ -18,6 +18,6 @@ public interface ICorrectionLookups
     /// <summary>Name of a division; null where there is none of this code.</summary>
     string? County(string code);
 
-    /// <summary>Names of those besides the caller who hold a duty in a division, the nearest posts first.</summary>
+    /// <summary>Names of those besides the caller who hold a permission in a division, the nearest posts first.</summary>
     Task<IReadOnlyList<string>> Others(Permission permission, string division, CancellationToken ct);
 }

@@ -3,7 +3,7 @@ namespace Qingjian.Platform.Core.Corrections;
 /// <summary>Finds the likely double of each row of an import: among the open matters, and among the rows above it.</summary>
 public sealed class KnownMatters
 {
-    // A row is held against so many of the latest of its enterprise or county, so that the time grows with the rows alone.
+    // A row is compared with only this many of the latest matters of its enterprise or county, so that the time grows linearly with the rows.
     private const int Latest = 200;
     private readonly Dictionary<string, List<(string Name, DoubleEntries.Compared Matter)>> near = [];
 

@@ -5,7 +5,7 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Core.Corrections;
 
-/// <summary>更正和撤回记录: the list, which is also the way to what was withdrawn, and the page of one.</summary>
+/// <summary>更正和撤回记录: the list, which also leads to withdrawn entities, and the page of one correction.</summary>
 internal static class ListCorrections
 {
     private const string Sealed = "（有权查看举报人的人员可见）";
@@ -48,7 +48,7 @@ internal static class ListCorrections
         ["reason"] = new("说明", 40) { Hidden = true },
     };
 
-    /// <summary>Heads see all of their area; others what they asked, have to approve, or could have asked.</summary>
+    /// <summary>Heads see all corrections of their area; others see those that they requested, have to approve, or could have requested.</summary>
     public static IQueryable<Correction> Rows(PlatformDb db, CorrectionKinds kinds)
     {
         var (rows, caller) = (db.Set<Correction>().AsNoTracking(), db.Caller);
@@ -71,11 +71,11 @@ internal static class ListCorrections
         if (await Rows(db, kinds).FirstOrDefaultAsync(each => each.Id == id, ct) is not { } one)
             return Refusal.NotFound;
         var row = new Row(one.Id, one.Division, one.Summary, one.Kind, one.Title, one.Cause, one.Reason, one.State, one.AskedBy, one.AskedAt, one.DecidedBy);
-        // A correction may have removed a name that the mask had missed. While it waits, the old words still stand on the page of the thing.
+        // A correction may have removed a name that the mask had missed. While the correction waits, the old text is still on the entity's page.
         var kind = one.State == CorrectionState.Waiting || db.Caller.May(Permission.TriageClues) ? null : kinds.Of(one.ObjectType);
         var changes = one.Changes.Select(each => kind?.Quotes(each.Key) == true ? new CorrectedValue(each.Key, each.Label, Sealed, Sealed) : each).ToList();
         var view = new View(row, one.Purpose, one.Path, changes, one.Consequences, one.FileIds, one.ApprovalWhy);
-        // What follows for a planned visit says how far it has come.
+        // The consequences would reveal how far a withheld planned visit has come, so they are hidden.
         var touched = one.Touches.Split('|', StringSplitOptions.RemoveEmptyEntries).ToList();
         if (await db.WithheldVisits().AnyAsync(visit => touched.Contains(visit.ObjectId), ct))
             view = view with { Consequences = [], ApprovalWhy = null };

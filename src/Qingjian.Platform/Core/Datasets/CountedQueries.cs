@@ -8,14 +8,14 @@ public static class CountedQueries
 {
     private static readonly MethodInfo Grouping = typeof(CountedQueries).GetMethod(nameof(Grouped), BindingFlags.NonPublic | BindingFlags.Static)!;
 
-    /// <summary>Reads up to one row more than <see cref="IDataset.Max"/>, each as it is counted.</summary>
+    /// <summary>Reads up to one row more than <see cref="IDataset.Max"/>, converting each to a counted row.</summary>
     public static async Task<IReadOnlyList<CountedRow>> ToCounted<T>(this IQueryable<T> rows, Func<T, CountedRow> counted, CancellationToken ct) =>
         await rows.AsAsyncEnumerable().Take(IDataset.Max + 1).Select(counted).ToListAsync(ct);
 
     /// <summary>Has the database count the rows that agree in the columns behind some fields, and answers one row for each such group. The other fields of
     /// that row are unset.</summary>
     /// <param name="rows">The columns of a row, each as a property of its own.</param>
-    /// <param name="fields">What is asked.</param>
+    /// <param name="fields">The fields that the query needs.</param>
     /// <param name="counted">Makes a row with <c>new</c>. Where it takes only the day of an instant, the database groups by that day.</param>
     /// <param name="ct">Cancels.</param>
     public static Task<IReadOnlyList<CountedRow>> ToCounted<T, TRow>(

@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Http;
 namespace Qingjian.Platform.Core.Datasets;
 
 /// <summary>One value of a dimension.</summary>
-/// <param name="Key">What addresses say of it.</param>
+/// <param name="Key">The value as it appears in URLs.</param>
 /// <param name="Name">What people read.</param>
 public sealed record Member(string Key, string Name)
 {
@@ -34,7 +34,7 @@ public sealed record Member(string Key, string Name)
 /// <param name="Reads">The fields that it looks at.</param>
 public sealed record Dimension(string Key, string Title, Func<CountedRow, IReadOnlyList<Member>> Of, bool Several, RowFields Reads)
 {
-    /// <summary>One of which a row has exactly one member.</summary>
+    /// <summary>Creates a dimension in which each row has exactly one member.</summary>
     public static Dimension One<TRow>(string key, string title, Expression<Func<TRow, Member>> of)
         where TRow : CountedRow
     {
@@ -42,7 +42,7 @@ public sealed record Dimension(string Key, string Title, Func<CountedRow, IReadO
         return new(key, title, row => [member.Of(row)], false, member.Reads);
     }
 
-    /// <summary>One of which a row has any number; with none it counts under <see cref="Member.None"/>.</summary>
+    /// <summary>Creates a dimension in which a row has any number of members; a row with none counts under <see cref="Member.None"/>.</summary>
     public static Dimension Many<TRow>(string key, string title, Expression<Func<TRow, IEnumerable<Member>>> of)
         where TRow : CountedRow
     {

@@ -6,13 +6,13 @@ namespace Qingjian.Platform.Core.Datasets;
 /// <summary>When the installation came into use.</summary>
 public static class FirstDays
 {
-    /// <summary>The Beijing day of the first thing that was done here; null before that.</summary>
+    /// <summary>The Beijing day of the first activity in this installation; null before that.</summary>
     public static async Task<DateOnly?> FirstDay(this ModuleDb db, CancellationToken ct) =>
         await db.Set<Step>().IgnoreQueryFilters().OrderBy(step => step.Position).Select(step => (DateTimeOffset?)step.At).FirstOrDefaultAsync(ct) is { } at
             ? BeijingTime.DayOf(at)
             : null;
 
-    /// <summary>The sentence for a table or paper whose days begin earlier; empty for any other.</summary>
+    /// <summary>The note for a table or paper whose days begin before the installation came into use; otherwise empty.</summary>
     public static async Task<string> EarlyNote(this ModuleDb db, DateOnly? from, CancellationToken ct) =>
         (await db.FirstDay(ct) ?? db.Today) is var opened && from < opened ? $"（{InWords(opened)}，更早的记录不一定齐全）" : "";
 

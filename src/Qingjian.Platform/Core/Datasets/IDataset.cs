@@ -3,11 +3,11 @@ using Qingjian.Platform.Core.Http;
 
 namespace Qingjian.Platform.Core.Datasets;
 
-/// <summary>A kind of rows that people count: reports, dashboards and evaluations all stand on these. Register with
-/// <c>AddScoped&lt;IDataset, …&gt;()</c>.</summary>
+/// <summary>A kind of rows that people count: reports, dashboards and evaluations are all built on datasets. Register with <c>AddScoped&lt;IDataset,
+/// …&gt;()</c>.</summary>
 public interface IDataset
 {
-    /// <summary>Most rows of one question. Reading stops at one more, and the question is refused.</summary>
+    /// <summary>The most rows for one query. Reading stops at one more, and the query is refused.</summary>
     const int Max = 300_000;
 
     /// <summary>What its rows can be grouped by, and what can be worked out of them.</summary>
@@ -31,14 +31,14 @@ public interface IStoredDataset : IDataset
     Task<IReadOnlyList<CountedRow>> Read(ListQuery slice, RowFields fields, CancellationToken ct);
 }
 
-/// <summary>The description of a dataset. Keys stand in addresses and saved reports, so they never change.</summary>
+/// <summary>The description of a dataset. Keys appear in URLs and saved reports, so they never change.</summary>
 /// <param name="Key">E.g. <c>inspections</c>.</param>
 /// <param name="Title">E.g. 现场检查.</param>
-/// <param name="DayWord">Which day of a row counts, e.g. 反馈日期; null where the rows say how things stand, and have no day.</param>
-/// <param name="Needs">Duty without which it is not offered.</param>
+/// <param name="DayWord">Which day of a row counts, e.g. 反馈日期; null where the rows describe the current situation, and have no day.</param>
+/// <param name="Needs">Permission without which the dataset is not offered.</param>
 public sealed record DatasetModel(string Key, string Title, string? DayWord, Permission Needs)
 {
-    /// <summary>Its own. Area, periods, enterprise, industry and officer follow from the rows.</summary>
+    /// <summary>The dataset's own dimensions. Area, periods, enterprise, industry and officer follow from the rows.</summary>
     public IReadOnlyList<Dimension> Dimensions { get; init; } = [];
 
     /// <summary>The first is shown where none is asked.</summary>
@@ -60,7 +60,7 @@ public sealed record DatasetModel(string Key, string Title, string? DayWord, Per
     public bool PartlyImported { get; init; }
 }
 
-/// <summary>How finely the rows of a dataset with days lie in time.</summary>
+/// <summary>The time resolution of the rows of a dataset with days.</summary>
 public enum Grain
 {
     /// <summary>Each on a day.</summary>
@@ -69,13 +69,13 @@ public enum Grain
     /// <summary>Each sums up a month, or what is asked of it.</summary>
     Month,
 
-    /// <summary>Each speaks of all the days that are asked.</summary>
+    /// <summary>Each row covers the whole period that is asked for.</summary>
     Whole,
 }
 
 /// <summary>What all counted rows have; a dataset adds its own fields.</summary>
-/// <param name="Title">How people know it.</param>
-/// <param name="Path">Console address of the thing.</param>
+/// <param name="Title">The name by which people know the entity.</param>
+/// <param name="Path">Console address of the entity.</param>
 /// <param name="Division">Division code.</param>
 /// <param name="Day">The Beijing day that counts; null in a dataset without days.</param>
 public record CountedRow(string Title, string Path, string Division, DateOnly? Day)

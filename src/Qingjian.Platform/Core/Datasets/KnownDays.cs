@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Http;
 
 namespace Qingjian.Platform.Core.Datasets;
 
-/// <summary>The days on which no row of some kind means that nothing happened. Of all other days nothing is known.</summary>
+/// <summary>The days for which the absence of rows of some kind means that nothing happened. Nothing is known of all other days.</summary>
 /// <param name="Opened">The first day of the installation. It and all later days are known.</param>
 /// <param name="Earlier">The known stretches before it, in their order and apart from one another. Both ends belong to them.</param>
 public sealed record KnownDays(DateOnly Opened, IReadOnlyList<(DateOnly From, DateOnly To)> Earlier)
@@ -24,7 +24,7 @@ public sealed record KnownDays(DateOnly Opened, IReadOnlyList<(DateOnly From, Da
     /// <summary>How many of some days are known.</summary>
     public int Among(DateOnly from, DateOnly to) => Within(from, to).Sum(each => each.To.DayNumber - each.From.DayNumber + 1);
 
-    /// <summary>Whether nine tenths of some days are known. With fewer, their figures are compared with no others.</summary>
+    /// <summary>Whether nine tenths of the given days are known. With fewer, their figures are not compared with others.</summary>
     public bool Covers(DateOnly from, DateOnly to) => Among(from, to) * 10 >= (to.DayNumber - from.DayNumber + 1) * 9;
 
     /// <summary>Which of some days are known, e.g. 只有2027年1月5日以来的数据; null where all are.</summary>
@@ -38,7 +38,7 @@ public sealed record KnownDays(DateOnly Opened, IReadOnlyList<(DateOnly From, Da
                 var some => $"只有{string.Join('、', some.Select(Said))}的数据",
             };
 
-    /// <summary>Makes a note beside figures of such words.</summary>
+    /// <summary>Turns such a description into the note shown beside the figures.</summary>
     public string Note(string brief) => $"{FirstDays.InWords(Opened)}，{brief}。没有数据的时间不算作0。";
 
     private IEnumerable<(DateOnly From, DateOnly To)> Within(DateOnly from, DateOnly to) =>
@@ -63,7 +63,7 @@ public sealed record KnownDays(DateOnly Opened, IReadOnlyList<(DateOnly From, Da
 /// <summary>Finds the known days of a kind of rows.</summary>
 public interface IKnownDays
 {
-    /// <summary>Exact for the days that are asked; null where these begin with the installation or later.</summary>
+    /// <summary>The result is exact for the days that are asked for; null where these begin on the installation's first day or later.</summary>
     /// <param name="imported">The kind of the tables of the past that hold such rows; null where there are none.</param>
     /// <param name="asked">Area and days.</param>
     /// <param name="daysOf">Gives the days of the rows in an area and some days.</param>

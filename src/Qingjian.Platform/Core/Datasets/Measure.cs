@@ -27,7 +27,7 @@ public enum Aggregate
     Ratio,
 }
 
-/// <summary>A number that is worked out of rows. The rows behind it are exactly those that have a value.</summary>
+/// <summary>A number that is calculated from rows. The rows behind it are exactly those that have a value.</summary>
 /// <param name="Key">Stable name.</param>
 /// <param name="Title">Chinese heading.</param>
 /// <param name="Unit">E.g. 件, 元, %.</param>
@@ -37,7 +37,7 @@ public enum Aggregate
 /// <param name="Reads">The fields that it looks at.</param>
 public sealed record Measure(string Key, string Title, string Unit, string Definition, Aggregate How, Func<CountedRow, decimal?> Of, RowFields Reads)
 {
-    /// <summary>What the value of a row is a part of; one, but in a ratio.</summary>
+    /// <summary>The whole that a row's value is a part of; 1, except in a ratio.</summary>
     public Func<CountedRow, decimal> Whole { get; init; } = _ => 1;
 
     /// <summary>Imported tables do not hold what it counts, so it is known only since the installation was opened.</summary>

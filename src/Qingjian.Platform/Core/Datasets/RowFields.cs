@@ -4,7 +4,7 @@ using System.Reflection;
 
 namespace Qingjian.Platform.Core.Datasets;
 
-/// <summary>The fields of counted rows that a question reads. Rows that agree in them need not be told apart.</summary>
+/// <summary>The fields of counted rows that a query reads. Rows that agree in these fields need not be distinguished.</summary>
 public sealed class RowFields
 {
     private readonly ImmutableHashSet<string>? names;
@@ -20,7 +20,7 @@ public sealed class RowFields
     /// <summary>Some properties by name.</summary>
     public static RowFields Named(params string[] names) => new([.. names]);
 
-    /// <summary>Those that an expression reads of its row. It is all of them where it hands the row on, or reads a property that is worked out.</summary>
+    /// <summary>The fields that an expression reads from its row. This is all fields where it passes the row on, or reads a calculated property.</summary>
     public static RowFields ReadBy(LambdaExpression expression)
     {
         var finder = new Finder(expression.Parameters[0]);

@@ -2,7 +2,8 @@ using System.Linq.Expressions;
 
 namespace Qingjian.Platform.Core.Datasets;
 
-/// <summary>Splits the expression that makes a counted row in two: the columns that some of its fields need, and what makes these fields of them.</summary>
+/// <summary>Splits the expression that creates a counted row in two: the columns that the wanted fields need, and the expression that builds these fields from
+/// the columns.</summary>
 internal sealed class RowGroups
 {
     private const long DayMillis = 86_400_000;
@@ -36,10 +37,10 @@ internal sealed class RowGroups
         bool Wanted(string field) => field == nameof(CountedRow.Division) || fields.Has(field);
     }
 
-    /// <summary>From a stored row to what the database groups it by.</summary>
+    /// <summary>Maps a stored row to the key that the database groups it by.</summary>
     public LambdaExpression Key { get; }
 
-    /// <summary>From that and the size of the group to the counted row.</summary>
+    /// <summary>Maps a group's key and size to the counted row.</summary>
     public LambdaExpression Row { get; }
 
     private static Expression Paired(Expression rest, Expression first)

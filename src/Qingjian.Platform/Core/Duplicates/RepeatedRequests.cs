@@ -49,7 +49,7 @@ public static class RepeatedRequests
         await answer.Send(http.Response, ct);
     }
 
-    // The digest is the key of the stored answer, which may hold first passwords. Only who has sent the request can make it again.
+    // The digest is the encryption key of the stored answer, which may hold initial passwords. Only the sender of the request can calculate it again.
     private static async Task<byte[]> DigestRequest(HttpRequest request, string key, CancellationToken ct)
     {
         // A browser writes another boundary into each copy of an upload.
@@ -63,7 +63,7 @@ public static class RepeatedRequests
         return SHA256.HashData(Encoding.UTF8.GetBytes($"{key}\n{request.Path}{request.QueryString}\n{content}"));
     }
 
-    // Once something is written, the sender's leaving no longer cancels the work: he will ask for its answer again.
+    // Once something is written, the sender's disconnecting no longer cancels the work, because the sender will ask for the answer again.
     private static async Task<StoredAnswer> RunToItsEnd(HttpContext http, RequestDelegate next, PendingRequest pending)
     {
         var (output, aborted) = (http.Response.Body, http.RequestAborted);
@@ -96,7 +96,7 @@ public static class RepeatedRequests
             await database.Execute("UPDATE platform_sent_request SET answer = @p1 WHERE id = @p0", CancellationToken.None, id, answer);
             await database.Execute("DELETE FROM platform_sent_request WHERE at < @p0", CancellationToken.None, forgotten.ToUnixTimeMilliseconds());
         }
-        // The work is done, and its sender has to hear so.
+        // The work is done, so the sender must still get the answer.
         catch (Exception fault) when (fault.IsDiskFull() || fault.IsStoreAway())
         {
             services.GetRequiredService<ILogger<StoredAnswer>>().LogWarning(fault, "The answer to a request could not be stored.");

@@ -6,8 +6,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Core.Events;
 
-/// <summary>Takes facts from the outbox in order and tells each to its listeners, at least once; receipts make it once. A fact that a listener
-/// failed to hear is told again, after longer and longer pauses, until it is heard.</summary>
+/// <summary>Takes events from the outbox in order and delivers each to its handlers, at least once; receipts make that exactly once. An event on which a
+/// handler failed is delivered again, after longer and longer pauses, until it is handled.</summary>
 internal sealed class Dispatcher(
     IServiceScopeFactory scopes,
     IEnumerable<Subscription> subscriptions,
@@ -24,14 +24,15 @@ internal sealed class Dispatcher(
 {
     private const double LongestPauseSeconds = 300;
 
-    // A commit rings; what failed before or was held back is found by looking now and then.
+    // A commit wakes the dispatcher; events that failed before or were held back are found by polling at this interval.
     private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(5);
 
-    // Two tellers at once would both hear a fact; the slower one's transaction then fails on the receipt.
+    // Two deliveries at once would both handle an event; the slower one's transaction then fails on the receipt.
     private readonly SemaphoreSlim oneTeller = new(1, 1);
     private readonly ILookup<string, Subscription> subscribed = subscriptions.ToLookup(s => StoredNameAttribute.Of(s.EventType));
 
-    // Facts of this program that nobody needs to hear. A name that is neither here nor heard was written by another program.
+    // The events that this program declares, whether or not they have a handler. A name that is neither declared nor subscribed to was written by another
+    // program.
     private readonly Lazy<HashSet<string>> declared = new(() =>
         [.. modules.SelectMany(m => m.Assembly.GetTypes()).Where(type => type.IsDefined(typeof(StoredNameAttribute), false)).Select(StoredNameAttribute.Of)]
     );
@@ -61,7 +62,7 @@ internal sealed class Dispatcher(
         }
     }
 
-    /// <summary>Tells what is pending now; returns how many facts were tried.</summary>
+    /// <summary>Delivers the events that are pending now, and returns how many were tried.</summary>
     public async Task<int> DeliverPending(CancellationToken ct)
     {
         await oneTeller.WaitAsync(ct);
@@ -87,7 +88,7 @@ internal sealed class Dispatcher(
         await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var now = clock.GetUtcNow();
-        // New facts, then one that failed before: however many fail, and however slowly, the others do not wait for them.
+        // New events come first, then one that failed before: however many fail, and however slowly, the others do not wait for them.
         var waiting = db.Outbox.AsNoTracking().Where(row => row.ToldAt == null);
         var pending = await waiting
             .Where(row => row.Attempts == 0 && (row.NextAt == null || row.NextAt <= now))
@@ -95,7 +96,7 @@ internal sealed class Dispatcher(
             .Take(100)
             .ToListAsync(ct);
         pending.AddRange(await waiting.Where(row => row.Attempts > 0 && row.NextAt <= now).OrderBy(row => row.NextAt).Take(1).ToListAsync(ct));
-        // A long list taken in tells as many facts as it has rows: those that nobody has to hear are over at once.
+        // A large import publishes one event for each row, so events without a handler are marked as delivered all at once.
         var unheard = pending.Where(row => row.Attempts == 0 && !subscribed.Contains(row.Type) && declared.Value.Contains(row.Type)).ToList();
         if (unheard.Count > 0)
             await MarkTold(db, unheard, ct);
@@ -124,7 +125,7 @@ internal sealed class Dispatcher(
             .ExecuteUpdateAsync(set => set.SetProperty(row => row.ToldAt, (DateTimeOffset?)now).SetProperty(row => row.Attempts, 1), ct);
     }
 
-    // False after a fault: told singly, only the fact that caused it stays behind.
+    // False after a fault: when the events are delivered singly, only the one that caused the fault stays behind.
     private async Task<bool> DeliverTogether(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
     {
         try
@@ -181,7 +182,7 @@ internal sealed class Dispatcher(
             live.Raise("facts");
     }
 
-    // Of facts of one type, those for which each listener has no receipt.
+    // For each handler, the events of one type for which it has no receipt.
     private async Task<List<(Subscription Listener, List<OutboxRow> Open)>> NotHeard(PlatformDb db, List<OutboxRow> rows, CancellationToken ct)
     {
         var listeners = subscribed[rows[0].Type].ToList();

@@ -7,37 +7,38 @@ namespace Qingjian.Platform.Core.Events;
 /// <typeparam name="TEvent">A record from another module's Contract.</typeparam>
 public interface IHandle<in TEvent>
 {
-    /// <summary>Does what follows from the fact. An exception means: tell again later.</summary>
+    /// <summary>Does what follows from the event. An exception means: deliver again later.</summary>
     Task HandleEvent(TEvent message, CancellationToken ct);
 }
 
-/// <summary>A handler that takes many facts of its kind at once, for kinds that come by the thousand. It writes all that follows from them in one
-/// transaction, which stores all their receipts. Facts of one kind keep their order, but may pass those of another kind that is also heard this way.</summary>
+/// <summary>A handler that takes many events of its type at once, for types that come by the thousand. It writes all their consequences in one transaction,
+/// which stores all their receipts. Events of one type keep their order, but may overtake those of another type that is also handled in batches.</summary>
 /// <typeparam name="TEvent">A record from another module's Contract.</typeparam>
 public interface IHandleMany<in TEvent> : IHandle<TEvent>
 {
-    /// <summary>Does what hearing them one after the other would do. After an exception they are told singly.</summary>
+    /// <summary>Does what handling the events one after the other would do. After an exception they are delivered singly.</summary>
     Task HandleEvents(IReadOnlyList<TEvent> messages, CancellationToken ct);
 
     Task IHandle<TEvent>.HandleEvent(TEvent message, CancellationToken ct) => HandleEvents([message], ct);
 }
 
-/// <param name="EventType">What is heard.</param>
-/// <param name="HandlerType">Who hears it.</param>
-/// <param name="Many">Whether it may be told more than one fact at once.</param>
-/// <param name="Deliver">Tells it, in a scope.</param>
+/// <param name="EventType">The type of event that is handled.</param>
+/// <param name="HandlerType">The type of the handler.</param>
+/// <param name="Many">Whether the handler takes more than one event at once.</param>
+/// <param name="Deliver">Delivers events to the handler in a scope.</param>
 internal sealed record Subscription(Type EventType, Type HandlerType, bool Many, Func<IServiceProvider, IEnumerable<object>, CancellationToken, Task> Deliver);
 
 internal sealed record Preparation(Type Fact, Func<IServiceProvider, CancellationToken, Task> Run);
 
-/// <summary>Registration of listeners by name, in a module's Add method.</summary>
+/// <summary>Registration of event handlers by name, in a module's Add method.</summary>
 public static class EventHandlers
 {
-    /// <summary>A fact may be told before the memory of the program has followed the act, even its own: this brings that up to date first.</summary>
+    /// <summary>An event may be delivered before the program's in-memory state reflects the action, even an action of the same program: this brings that state
+    /// up to date first.</summary>
     public static IServiceCollection BeforeHandling<TEvent>(this IServiceCollection services, Func<IServiceProvider, CancellationToken, Task> catchUp) =>
         services.AddSingleton(new Preparation(typeof(TEvent), catchUp));
 
-    /// <summary>Facts of type <typeparamref name="TEvent"/> are told to <typeparamref name="THandler"/>.</summary>
+    /// <summary>Events of type <typeparamref name="TEvent"/> are delivered to <typeparamref name="THandler"/>.</summary>
     public static IServiceCollection AddHandler<TEvent, THandler>(this IServiceCollection services)
         where THandler : class, IHandle<TEvent>
     {

@@ -5,15 +5,15 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Events;
 
-/// <summary>未完成的后台处理: facts that a listener failed to hear. They are told again by themselves; the operator may have one told at once.</summary>
+/// <summary>未完成的后台处理: events on which a handler failed. They are delivered again automatically; the operator may have one delivered at once.</summary>
 internal static class PendingEvents
 {
-    /// <param name="Id">Number of the fact.</param>
-    /// <param name="Undone">What does not happen until the fact is heard.</param>
-    /// <param name="Fact">Stored name of the fact, for support.</param>
-    /// <param name="Since">When the fact came true.</param>
-    /// <param name="Attempts">How often it was told.</param>
-    /// <param name="NextAt">When it is told again.</param>
+    /// <param name="Id">Number of the event.</param>
+    /// <param name="Undone">What does not happen until the event is handled.</param>
+    /// <param name="Fact">Stored name of the event, for support.</param>
+    /// <param name="Since">When the event occurred.</param>
+    /// <param name="Attempts">How often delivery was tried.</param>
+    /// <param name="NextAt">When delivery is tried again.</param>
     /// <param name="Fault">What went wrong the last time.</param>
     internal sealed record Row(long Id, string Undone, string Fact, DateTimeOffset Since, int Attempts, DateTimeOffset? NextAt, string? Fault);
 

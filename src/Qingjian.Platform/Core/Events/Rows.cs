@@ -2,12 +2,12 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Events;
 
-/// <summary>A fact waiting to be told, written in the transaction that made it true.</summary>
+/// <summary>An event waiting to be delivered, written in the transaction that caused it.</summary>
 internal sealed class OutboxRow
 {
     public long Position { get; set; }
 
-    /// <summary>Stored name of the fact, see <see cref="StoredNameAttribute"/>.</summary>
+    /// <summary>Stored name of the event, see <see cref="StoredNameAttribute"/>.</summary>
     public required string Type { get; init; }
     public required string Content { get; init; }
     public DateTimeOffset At { get; init; }
@@ -15,10 +15,10 @@ internal sealed class OutboxRow
     public int Attempts { get; set; }
     public DateTimeOffset? NextAt { get; set; }
 
-    /// <summary>Stored names of those who failed to hear it the last time, with blanks between.</summary>
+    /// <summary>The stored names of the handlers that failed the last time, separated by blanks.</summary>
     public string? Listener { get; set; }
 
-    /// <summary>What went wrong the last time, a line for each listener; null once all have heard it.</summary>
+    /// <summary>What went wrong the last time, a line for each handler; null once all have handled the event.</summary>
     public string? Fault { get; set; }
 
     public static OutboxRow Of(object message, DateTimeOffset now)
@@ -35,10 +35,10 @@ internal sealed class OutboxRow
     }
 }
 
-/// <summary>A fact that waits for its time.</summary>
+/// <summary>An event that waits for its delivery time.</summary>
 internal sealed record HeldFact(object Fact, DateTimeOffset NotBefore);
 
-/// <summary>Receipt of a fact by a listener: twice told is once heard.</summary>
+/// <summary>A handler's receipt for an event: an event delivered twice is handled once.</summary>
 internal sealed class InboxRow
 {
     public required string Listener { get; init; }
@@ -46,5 +46,5 @@ internal sealed class InboxRow
     public DateTimeOffset At { get; init; }
 }
 
-/// <summary>The receipt that the listener's first commit writes.</summary>
+/// <summary>The receipt that the event handler's first commit writes.</summary>
 internal sealed record Receipt(string Listener, IReadOnlyList<long> FactIds);

@@ -4,16 +4,16 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>Which duty an endpoint asks for; <see cref="Permission"/> null means open to everybody. Read by the authorisation matrix test.</summary>
+/// <summary>Which permission an endpoint requires; <see cref="Permission"/> null means open to everybody. Read by the authorisation matrix test.</summary>
 public sealed record AccessRule(Permission? Permission);
 
-/// <summary>What an endpoint changes holds for the whole installation.</summary>
+/// <summary>Marks an endpoint whose changes apply to the whole installation.</summary>
 internal sealed record WholeInstallation;
 
 /// <summary>Every endpoint says who may call it: <c>.Requires(duty)</c> or <c>.Open()</c>. The host refuses to start with one that says neither.</summary>
 public static class AccessRules
 {
-    /// <summary>Only posts holding <paramref name="permission"/>; 401 without sign-in, 403 without the duty, the refusal audited.</summary>
+    /// <summary>Only posts holding <paramref name="permission"/>; 401 without sign-in, 403 without the permission, the refusal audited.</summary>
     public static TBuilder Requires<TBuilder>(this TBuilder endpoint, Permission permission)
         where TBuilder : IEndpointConventionBuilder => endpoint.WithMetadata(new AccessRule(permission));
 
@@ -25,7 +25,7 @@ public static class AccessRules
     public static TBuilder ForWholeInstallation<TBuilder>(this TBuilder endpoint)
         where TBuilder : IEndpointConventionBuilder => endpoint.WithMetadata(new WholeInstallation());
 
-    /// <summary>403 for want of a duty, with its record in the audit trail.</summary>
+    /// <summary>403 for a missing permission, with its record in the audit log.</summary>
     internal static async Task<Refusal> Deny(HttpContext http, Caller caller, string why)
     {
         var path = http.Request.Path.Value ?? "";
@@ -63,7 +63,8 @@ public static class AccessRules
             }
             if (HttpMethods.IsGet(http.Request.Method))
                 http.RequestServices.GetRequiredService<CallerContext>().OpenedId = http.Request.RouteValues["id"] as string;
-            // Looking only: what is written must not depend on what somebody looks at. Labels are the bureau's own.
+            // The segment filter applies to reading only, because what is written must not depend on what somebody is viewing. Labels are internal to the
+            // bureau.
             if (HttpMethods.IsGet(http.Request.Method) && caller.EnterpriseId is null && http.Request.Query["segment"] is [{ Length: > 0 } segment])
                 http.RequestServices.GetRequiredService<CallerContext>().Segment = segment;
         }

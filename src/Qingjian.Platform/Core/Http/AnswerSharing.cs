@@ -3,11 +3,11 @@ using Qingjian.Platform.Core.Access;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>Decides which requests share their answers: what the pages of officials read, while many pages are open. Acts, background work and other programs
-/// always read the database, and so does everybody in a small bureau.</summary>
+/// <summary>Decides which requests share their answers: what the pages of officials read, while many pages are open. Actions, background work and other
+/// programs always read the database, and so does everybody in a small bureau.</summary>
 internal sealed class AnswerSharing(KeptAnswers kept, IConfiguration settings)
 {
-    /// <summary>The setting that says from how many open pages on a process shares answers.</summary>
+    /// <summary>The setting for the number of open pages from which a process shares answers.</summary>
     public const string Setting = "Web:ShareAnswersFrom";
 
     private static readonly AsyncLocal<Request?> Running = new();

@@ -1,8 +1,8 @@
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>What a page fetches because something changed, not because a person wants it.</summary>
+/// <summary>Marks a request that a page makes because something changed, not because a person asked for it.</summary>
 public static class AutomaticRefresh
 {
-    /// <summary>Such a request bears this header, with any value.</summary>
+    /// <summary>Such a request carries this header, with any value.</summary>
     public const string Header = "X-Unasked";
 }

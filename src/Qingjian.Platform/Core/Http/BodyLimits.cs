@@ -21,7 +21,8 @@ public static class BodyLimits
 
     internal sealed record KeyHolders(Func<HttpContext, Task<bool>> HasKey);
 
-    /// <summary>Whether the small limit holds for strangers. What is no route of ours, such as the answer of an identity service, is open too.</summary>
+    /// <summary>Whether the small limit applies to anonymous senders. A request that matches none of our routes, such as the answer of an identity service,
+    /// counts as open too.</summary>
     internal static bool IsSmall(Endpoint? endpoint) =>
         endpoint?.Metadata.GetMetadata<AccessRule>()?.Permission is null && endpoint?.Metadata.GetMetadata<IRequestSizeLimitMetadata>() is null;
 
@@ -38,7 +39,8 @@ public static class BodyLimits
     /// <summary>Answers without reading the body.</summary>
     internal static Task Refuse(HttpContext http, Refusal problem)
     {
-        // The server then throws the rest away for a few seconds. Under a limit it would cut the line, and the sender would never read the answer.
+        // Without a limit the server discards the rest of the body for a few seconds. With a limit it would close the connection, and the sender would never
+        // read the answer.
         if (http.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
             limit.MaxRequestBodySize = null;
         return problem.ExecuteAsync(http);

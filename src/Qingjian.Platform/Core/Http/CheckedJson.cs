@@ -25,7 +25,7 @@ internal sealed class CheckedJson(Stream body) : ReadOnlyStream
         foreach (var sign in bytes)
             if (digitsLeft > 0)
             {
-                // What is no hexadecimal digit is refused by the reader.
+                // A character that is not a hexadecimal digit is refused by the JSON reader.
                 code = (code << 4) | ((sign <= '9' ? sign - '0' : sign + 9) & 0xF);
                 if (--digitsLeft == 0)
                     Take((char)code);

@@ -8,7 +8,7 @@ internal static partial class EmbeddingSites
     public const string Setting = "Site:EmbeddedBy";
 
     /// <summary>The sites of the setting, a list or one text with commas, as <c>frame-ancestors</c> takes them; every site where none is named.</summary>
-    /// <exception cref="OptionsValidationException">One is no site.</exception>
+    /// <exception cref="OptionsValidationException">An entry is not a valid site.</exception>
     public static string Read(IConfigurationSection setting)
     {
         var sites = setting

@@ -54,7 +54,7 @@ public class FormFieldAttribute(string label) : Attribute
     public string Code { get; set; } = Refusals.Unfit;
 
     /// <summary>What is declared on a property of an entity.</summary>
-    /// <exception cref="InvalidOperationException">Nothing is.</exception>
+    /// <exception cref="InvalidOperationException">The property has no such attribute.</exception>
     public static FormFieldAttribute Of(Type entity, string property) =>
         entity?.GetProperty(property)?.GetCustomAttribute<FormFieldAttribute>() ?? throw new InvalidOperationException($"{entity}.{property} has no [Asks].");
 
@@ -81,7 +81,7 @@ public sealed class FormFieldAttribute<TEntity>(string label = "") : FormFieldAt
     internal override FormFieldAttribute For(string property) => Like(Of(typeof(TEntity), Property ?? property));
 }
 
-/// <summary>Holds what was sent against its <see cref="FormFieldAttribute"/>s.</summary>
+/// <summary>Validates a request against its <see cref="FormFieldAttribute"/>s.</summary>
 public static class FormFields
 {
     private static readonly ConcurrentDictionary<Type, IReadOnlyList<(FormFieldAttribute Asks, PropertyInfo Property)>> Known = new();
@@ -158,7 +158,7 @@ public static class FormFields
 
     private static string NameField(string property) => char.ToLowerInvariant(property[0]) + property[1..];
 
-    /// <summary>The limit of an entity's text as a rule, for a way in that has no request of declared fields.</summary>
+    /// <summary>The length limit of an entity's text as a rule, for input that does not come as a request with declared fields.</summary>
     public static Rule<T> Limit<TEntity, T>(string property, Func<T, string?> text)
     {
         var formField = FormFieldAttribute.Of(typeof(TEntity), property);
@@ -172,7 +172,7 @@ public static class FormFields
     /// <summary>An earlier year was typed with too few digits.</summary>
     public const int FirstYear = 1900;
 
-    /// <summary>What is said of a day before <see cref="FirstYear"/>.</summary>
+    /// <summary>The message for a day before <see cref="FirstYear"/>.</summary>
     public static string WrongYear(string label) => $"{label}的年份不对，请写全四位数字。";
 
     /// <summary>Why a value does not fit a field, or null.</summary>

@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>Knows enterprises by name. Answered by the room that keeps them.</summary>
+/// <summary>Looks up the names of enterprises. Implemented by the module that stores them.</summary>
 public interface IEnterpriseNames
 {
     /// <summary>Name of an enterprise, or null.</summary>

@@ -2,20 +2,20 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>Makes a request on behalf of another, within the program. It bears the same credentials and passes routing, sign-in and every guard as if it
-/// had come by itself, in a service scope of its own.</summary>
+/// <summary>Makes an in-process request on behalf of another request. It carries the same credentials and passes routing, sign-in and every guard like an
+/// external request, in a service scope of its own.</summary>
 public sealed class InnerCalls
 {
     private RequestDelegate? pipeline;
 
-    /// <summary>Whether a request was made here, for one that came from outside.</summary>
+    /// <summary>Whether a request was created by this class on behalf of an external request.</summary>
     public static bool IsInner(HttpContext http) => http?.Features.Get<IHttpRequestBodyDetectionFeature>() is InnerBody;
 
-    /// <summary>Marks the place in the pipeline at which they enter.</summary>
+    /// <summary>Marks the place in the pipeline at which inner requests enter.</summary>
     internal RequestDelegate Enter(RequestDelegate next) => pipeline = next;
 
     /// <summary>Sends a JSON body. It runs to its end even if the outer request is aborted meanwhile.</summary>
-    /// <returns>The status, with the problem where that is no success.</returns>
+    /// <returns>The status code, and the problem details if the request failed.</returns>
     internal async Task<(int Status, InnerProblem? Problem)> Post(HttpContext outer, string path, byte[] body)
     {
         await using var scope = outer.RequestServices.CreateAsyncScope();
@@ -31,7 +31,7 @@ public sealed class InnerCalls
         return (status, answer.Length == 0 ? new() : JsonSerializer.Deserialize<InnerProblem>(answer.ToArray(), JsonSerializerOptions.Web));
     }
 
-    /// <summary>A request with the credentials of another, of which it needs nothing afterwards.</summary>
+    /// <summary>Creates a request with the credentials of the outer request. The new request does not depend on the outer one afterwards.</summary>
     internal static HttpContext For(HttpContext outer, string method, PathString path, IServiceProvider services)
     {
         var http = new DefaultHttpContext { RequestServices = services, TraceIdentifier = outer.TraceIdentifier };
@@ -45,7 +45,7 @@ public sealed class InnerCalls
         return http;
     }
 
-    /// <summary>Answers such a request into the body of its response.</summary>
+    /// <summary>Runs an inner request through the pipeline and flushes the body of its response.</summary>
     internal async Task Send(HttpContext http)
     {
         await pipeline!(http);

@@ -6,8 +6,8 @@ using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>The filters that lists have in common. What was not asked leaves the rows as they are; what was asked becomes one condition of the query, the same
-/// on both engines.</summary>
+/// <summary>The filters that lists have in common. A filter that was not requested leaves the rows unchanged. A requested filter becomes one condition of the
+/// query, the same on both database engines.</summary>
 public static class ListFilters
 {
     /// <summary>The free text is part of one of the fields.</summary>
@@ -24,7 +24,7 @@ public static class ListFilters
     {
         if (query.Text is not { } text || (fields.Length == 0 && exactly is null))
             return rows;
-        // Capitals do not matter: SQLite's LIKE overlooks them by itself, PostgreSQL's does not.
+        // The search ignores case. SQLite's LIKE does so by itself, PostgreSQL's does not.
         text = text.ToLowerInvariant();
         var said = SearchedText.Readings(text).SelectMany(reading => Having(reading, fields, exactly));
         if (query.Renamed is { Count: > 0 } renamed && HasEnterprise<T>())
@@ -49,7 +49,7 @@ public static class ListFilters
                 ? field.Is(value => EF.Functions.Like(value!.ToLower(), pattern, "\\"))
                 : field.Is(value => EF.Functions.Like(value!, pattern, "\\"))
         );
-        // What is hidden in a text must not find it either.
+        // A row must not be found through the hidden part of its text.
         var (within, whole) = StoredQuotes.MetBy(Parts(text));
         if (within.Count + whole.Count > 0)
             said = said.Zip(fields.Select(field => field.Is(value => !within.Any(words => value!.Contains(words)) && !whole.Contains(value!))), (says, open) =>
@@ -66,16 +66,16 @@ public static class ListFilters
         (typeof(T).IsAssignableTo(typeof(IOfEnterprise)) || typeof(T).IsAssignableTo(typeof(IVersioned)))
         && typeof(T).GetProperty(nameof(IOfEnterprise.EnterpriseId)) is { CanWrite: true };
 
-    /// <summary>Speeds up a condition of the caller's own that looks for this text in fields of the <see cref="SearchIndexAttribute"/>. It does not take
-    /// the place of that condition.</summary>
+    /// <summary>Speeds up the caller's own condition that looks for this text in fields of the <see cref="SearchIndexAttribute"/>. It does not replace that
+    /// condition.</summary>
     public static IQueryable<T> BySearchIndex<T>(this IQueryable<T> rows, string text)
     {
         var readings = SearchedText.Readings(text);
-        // Whichever reading a row fits, it has the pairs that all of them share.
+        // Whichever reading of the text a row matches, the row contains the character pairs that all readings share.
         return rows.WithPairsOf(readings.Select(PairsOf).Aggregate(Enumerable.Intersect));
     }
 
-    /// <summary>The pairs of neighbouring characters that whatever holds a text has too. None reaches over a blank or a bracket.</summary>
+    /// <summary>The pairs of neighbouring characters that any value containing the text must contain too. No pair spans a blank or a bracket.</summary>
     internal static IEnumerable<string> PairsOf(string text) =>
         text.Split((char[]?)null).SelectMany(Parts).SelectMany(word => word.EnumerateRunes().Zip(word.EnumerateRunes().Skip(1), (one, next) => $"{one}{next}"));
 
@@ -83,7 +83,7 @@ public static class ListFilters
     public static IQueryable<T> InDivision<T>(this IQueryable<T> rows, string? division)
         where T : class, IDivisionScoped => rows.InDivision(division, row => row.Division);
 
-    /// <summary>The same for rows that keep their division under another name.</summary>
+    /// <summary>Rows of a division and of all divisions below it, for rows that store their division under another name.</summary>
     public static IQueryable<T> InDivision<T>(this IQueryable<T> rows, string? division, Expression<Func<T, string>> field)
     {
         if (string.IsNullOrEmpty(division))
@@ -108,7 +108,7 @@ public static class ListFilters
         return query.To is { } to ? rows.Where(on.Is(value => value <= to)) : rows;
     }
 
-    /// <summary>Rows whose period touches the days asked for.</summary>
+    /// <summary>Rows whose period overlaps the requested days.</summary>
     public static IQueryable<T> Between<T>(
         this IQueryable<T> rows,
         ListQuery query,
@@ -129,7 +129,7 @@ public static class ListFilters
     public static IQueryable<T> WhereEquals<T, TEnum>(this IQueryable<T> rows, Expression<Func<T, TEnum>> field, Word<TEnum>? word)
         where TEnum : struct, Enum => word is { Value: var value } ? rows.Where(field.Equal(value)) : rows;
 
-    /// <summary>For a list in memory: the free text is part of one of the words, whatever their capitals.</summary>
+    /// <summary>For a list in memory: whether the free text is part of one of the words, ignoring case.</summary>
     public static bool Matches(this ListQuery query, params ReadOnlySpan<string?> words)
     {
         if (query.Text is not { } text)
@@ -143,7 +143,7 @@ public static class ListFilters
 
     private static string[] Parts(string text) => text.Split([' ', '\u3000', '\t', .. Listing.Brackets], StringSplitOptions.RemoveEmptyEntries);
 
-    // In their order, as Listing.Contains asks of the database.
+    // The parts must occur in their order, as Listing.Contains requires in the database.
     private static bool Holds(ReadOnlySpan<char> word, string[] parts)
     {
         foreach (var part in parts)
@@ -156,7 +156,7 @@ public static class ListFilters
         return true;
     }
 
-    /// <summary>The condition on a field that holds the value, which stays a parameter of the query.</summary>
+    /// <summary>Builds the condition that a field equals the value. The value stays a parameter of the query.</summary>
     internal static Expression<Func<T, bool>> Equal<T, TValue>(this Expression<Func<T, TValue>> field, TValue value)
     {
         Expression<Func<TValue>> wanted = () => value;

@@ -14,7 +14,8 @@ namespace Qingjian.Platform.Core.Http;
 /// <param name="State">State tab.</param>
 /// <param name="From">First Beijing day, inclusive.</param>
 /// <param name="To">Last Beijing day, inclusive.</param>
-/// <param name="Segment">Label of sources: only what belongs to one that bears it. Works at every address that reads; see <see cref="Storage.ModuleDb.Segment"/>.</param>
+/// <param name="Segment">A label of sources: only rows that belong to a source with this label. Works at every endpoint that reads; see
+/// <see cref="Storage.ModuleDb.Segment"/>.</param>
 public sealed record ListQuery(
     string? Q = null,
     int Page = 1,
@@ -30,10 +31,10 @@ public sealed record ListQuery(
     /// <summary>Most rows of one export.</summary>
     public const int ExportLimit = 1_000_000;
 
-    /// <summary>It is asked for an export: its one page holds every row, and what only a page shows need not be worked out.</summary>
+    /// <summary>The query is for an export: its single page holds every row, and values that only a web page shows need not be computed.</summary>
     public bool Whole { get; internal init; }
 
-    /// <summary>Ids of the enterprises that the free text finds by a new name, which their older matters do not bear.</summary>
+    /// <summary>Ids of the enterprises whose new name matches the free text. Their older matters still carry the former name.</summary>
     internal List<string>? Renamed { get; init; }
 
     /// <summary>Lets the free text find what an enterprise did under its former name.</summary>
@@ -43,7 +44,7 @@ public sealed record ListQuery(
     internal int Skip => Whole ? 0 : (Math.Clamp(Page, 1, 1_000_000) - 1) * Take;
     internal int Take => Whole ? ExportLimit : Math.Clamp(Size, 1, 200);
 
-    /// <summary>The free text without what nobody sees, or null.</summary>
+    /// <summary>The free text without invisible characters, or null.</summary>
     public string? Text => UserInput.Text(Q) is { Length: > 0 } text ? text : null;
 
     /// <summary>The filter in words for the head of an export, or null for all rows.</summary>
@@ -88,19 +89,19 @@ public sealed record Page<T>(
     [property: PagesOnly] IReadOnlyDictionary<string, int>? Counts = null
 )
 {
-    /// <summary>For each row what its page shows beyond its fields; only where the query says <c>cells=true</c>.</summary>
+    /// <summary>The extra cells of each row, beyond its fields. Filled only where the query says <c>cells=true</c>.</summary>
     [PagesOnly]
     public IReadOnlyList<RowCells>? Cells { get; init; }
 
-    /// <summary>The same page with each row as it is shown.</summary>
+    /// <summary>The same page with each row converted to its view.</summary>
     public Page<TView> As<TView>(Func<T, TView> view) => new([.. Items.Select(view)], Total, Number, Size, Counts);
 
-    /// <summary>The same page with its rows, in their order, as they are shown.</summary>
+    /// <summary>The same page with the given views, in the same order, in place of its rows.</summary>
     public Page<TView> As<TView>(IReadOnlyList<TView> items) => new(items, Total, Number, Size, Counts);
 }
 
 /// <summary>What a page shows of a row beyond its fields.</summary>
-/// <param name="Values">Cells that are worked out, by the key of their column.</param>
+/// <param name="Values">Computed cells, by the key of their column.</param>
 /// <param name="Running">Keys of the columns whose deadline is running.</param>
 public sealed record RowCells(IReadOnlyDictionary<string, object?> Values, IReadOnlyList<string> Running);
 
@@ -124,11 +125,11 @@ public static class Listing
         IReadOnlyDictionary<string, int>? counts = null
     ) => await rows.PageOf(await rows.SharedCount(ct), query, orders, view, counts, ct);
 
-    /// <summary>The rows themselves, for a list that makes what it shows outside the database.</summary>
+    /// <summary>Returns a page of the unprojected rows, for a list that builds its views outside the database.</summary>
     public static Task<Page<T>> ToPage<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, CancellationToken ct) =>
         rows.ToPage(query, orders, row => row, ct);
 
-    /// <summary>Counts what stands under each tab and takes the page of the tab that is asked.</summary>
+    /// <summary>Counts the rows of each tab and takes the page of the requested tab.</summary>
     public static async Task<Page<TView>> ToPage<T, TView>(
         this IQueryable<T> rows,
         ListQuery query,
@@ -145,7 +146,7 @@ public static class Listing
         return await under.PageOf(total, query, orders, view, counts, ct);
     }
 
-    // Where a search finds few rows, counts and page ask for these alone.
+    // If a search finds few rows, the counts and the page query only these rows, by id.
     private static async Task<IQueryable<T>> Searched<T>(this IQueryable<T> rows, CancellationToken ct)
     {
         const int few = 1_000;
@@ -155,11 +156,11 @@ public static class Listing
         return found.Count < few ? rows.WithoutSearchIndex().Where(id.Is(each => EF.Parameter(found).Contains(each))) : rows;
     }
 
-    // Where a search finds very many, a page of them is soonest found by reading the list in its order.
+    // If a search finds very many rows, a page is found fastest by reading the list in its order, without the search index.
     private static IQueryable<T> ForPage<T>(this IQueryable<T> rows, int total, ListQuery query) =>
         query.Text is not null && total > 10_000 ? rows.WithoutSearchIndex() : rows;
 
-    /// <summary>The page of rows that are counted already.</summary>
+    /// <summary>Loads the page of rows that have already been counted.</summary>
     internal static async Task<Page<TView>> PageOf<T, TView>(
         this IQueryable<T> rows,
         int total,
@@ -170,7 +171,7 @@ public static class Listing
         CancellationToken ct
     )
     {
-        // A kept count may not know yet of what another process has just written.
+        // A cached count may not yet include what another process has just written.
         var items =
             total == 0 && SharedAnswers.Asker is null
                 ? []
@@ -178,7 +179,7 @@ public static class Listing
         return new(items, Math.Max(total, items.Count), Math.Max(1, query.Page), query.Take, counts);
     }
 
-    /// <summary>The same with the rows themselves.</summary>
+    /// <summary>Counts the rows of each tab and returns a page of the requested tab's unprojected rows.</summary>
     public static Task<Page<T>> ToPage<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, Tabs<T> tabs, CancellationToken ct) =>
         rows.ToPage(query, orders, tabs, row => row, ct);
 
@@ -186,11 +187,12 @@ public static class Listing
     public static Page<T> ToPage<T>(this IReadOnlyList<T> found, ListQuery query, IReadOnlyDictionary<string, int>? counts = null) =>
         found.ToPage(query, counts, row => row);
 
-    /// <summary>The same, with only the rows of the page made into what is shown.</summary>
+    /// <summary>A page of a list in memory. Only the rows of that page are converted to views.</summary>
     public static Page<TView> ToPage<T, TView>(this IReadOnlyList<T> found, ListQuery query, IReadOnlyDictionary<string, int>? counts, Func<T, TView> view) =>
         new([.. found.Skip(query.Skip).Take(query.Take).Select(view)], found.Count, Math.Max(1, query.Page), query.Take, counts);
 
-    /// <summary>Sorts by the asked order, names by pinyin. Rows without a value come last in both directions. Without an order none moves.</summary>
+    /// <summary>Sorts by the requested order, names by pinyin. Rows without a value come last in both directions. A list that defines no orders is left as it
+    /// is.</summary>
     public static IQueryable<T> Sorted<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders)
     {
         if (orders.Count == 0)
@@ -201,7 +203,7 @@ public static class Listing
         if (!orders.TryGetValue(name, out var order))
             order = orders.Values.First();
         var filled = Lacking(order) is { } lacking ? rows.OrderBy(lacking) : null;
-        // The order of a list that nobody has sorted stays as its index has it.
+        // The default order of a list stays the order of its index.
         var chosen = orders.ContainsKey(name) && name != orders.Unasked?.TrimStart('-');
         var numbered = name.EndsWith("number", StringComparison.OrdinalIgnoreCase);
         var keys = chosen && numbered ? SeriesAndLength(order) : [];
@@ -212,7 +214,7 @@ public static class Listing
         return Ties<T>.ById is { } id ? sorted.ThenBy(id) : sorted;
     }
 
-    // As text, 〔2026〕10号 stands before 〔2026〕9号. Within a series the shorter number comes first; numbers of other forms stay texts.
+    // Sorted as text, 〔2026〕10号 comes before 〔2026〕9号. These keys put the shorter number first within a series; numbers of other forms still sort as text.
     private static List<Expression<Func<T, object?>>> SeriesAndLength<T>(Expression<Func<T, object?>> order)
     {
         var key = order.Body is UnaryExpression { NodeType: ExpressionType.Convert } widened ? widened.Operand : order.Body;
@@ -227,13 +229,14 @@ public static class Listing
             Expression.Lambda<Func<T, object?>>(ReplacingExpressionVisitor.Replace(part.Parameters[0], filled, part.Body), order.Parameters);
     }
 
-    // A decimal is stored as text, in which 10.5 stands before 9.2.
+    // A decimal is stored as text, where 10.5 sorts before 9.2, so it is converted to a number.
     private static Expression<Func<T, object?>> AsNumber<T>(Expression<Func<T, object?>> order) =>
         order.Body is UnaryExpression { NodeType: ExpressionType.Convert, Operand: var key } && (key.Type == typeof(decimal) || key.Type == typeof(decimal?))
             ? Expression.Lambda<Func<T, object?>>(Expression.Convert(Expression.Convert(key, typeof(double?)), typeof(object)), order.Parameters)
             : order;
 
-    // SQLite takes null for the least value and PostgreSQL for the greatest. A field that always has one is left alone, and so keeps its index.
+    // SQLite sorts null first and PostgreSQL sorts it last, so nulls need a sort key of their own. A non-nullable field gets none, so that its index is still
+    // used.
     private static Expression<Func<T, bool>>? Lacking<T>(Expression<Func<T, object?>> order)
     {
         var key = order.Body;
@@ -245,7 +248,7 @@ public static class Listing
         return mayLack ? Expression.Lambda<Func<T, bool>>(Expression.Equal(key, Expression.Constant(null, key.Type)), order.Parameters) : null;
     }
 
-    // Equal rows keep one order, else a row could stand on two pages or on none.
+    // Orders equal rows by id. Otherwise a row could appear on two pages or on none.
     internal static class Ties<T>
     {
         public static readonly Expression<Func<T, object?>>? ById = Make();
@@ -262,17 +265,17 @@ public static class Listing
         }
     }
 
-    /// <summary>The brackets that people type for one another: 〔2026〕 is on no keyboard.</summary>
+    /// <summary>The brackets that people type interchangeably, since no keyboard has those of 〔2026〕.</summary>
     internal const string Brackets = "()（）[]［］【】〔〕﹝﹞﹙﹚〖〗〘〙〈〉<>＜＞《》{}｛｝「」『』❲❳";
 
-    /// <summary>A LIKE pattern, escaped by a backslash, for whatever holds the words of a text in their order.</summary>
+    /// <summary>A LIKE pattern, escaped by a backslash, for any value that contains the words of a text in their order.</summary>
     public static string Contains(string text) => ContainsAsTyped(SearchedText.Plain(text));
 
-    /// <summary>The same without <see cref="SearchedText.Plain"/>, for what may be stored in full width.</summary>
+    /// <summary>The LIKE pattern without <see cref="SearchedText.Plain"/>, for values that may be stored in full width.</summary>
     public static string ContainsAsTyped(string text) =>
         $"%{string.Join('%', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Select(Pattern))}%";
 
-    /// <summary>A text as part of such a pattern; a bracket fits one of any kind.</summary>
+    /// <summary>Escapes a text for use in a LIKE pattern. A bracket matches any kind of bracket.</summary>
     public static string Pattern(string text)
     {
         var escaped = text.Replace("\\", "\\\\", StringComparison.Ordinal)

@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>Keeps answers for the public for a minute, so that it cannot load the house. Of those who ask at once, one works the answer out and the others wait
-/// for it. Keys are kept for good: they must come from a list of the house.</summary>
+/// <summary>Caches answers for the public for a minute, so that the public cannot overload the server. Of simultaneous requests, one computes the answer and
+/// the others wait for it. Keys are never evicted: they must come from a list that the program controls.</summary>
 /// <param name="clock">Tells the age of an answer.</param>
 public sealed class MinuteCache<T>(TimeProvider clock)
 {
@@ -11,10 +11,10 @@ public sealed class MinuteCache<T>(TimeProvider clock)
     private readonly ConcurrentDictionary<string, SemaphoreSlim> turns = new();
     private readonly ConcurrentDictionary<string, (DateTimeOffset At, T Answer)> kept = new();
 
-    /// <summary>The only answer.</summary>
+    /// <summary>Returns the answer of a cache that needs no keys.</summary>
     public Task<T> Of(Func<Task<T>> work, CancellationToken ct) => Of("", work, ct);
 
-    /// <summary>The answer under a key. Where the work fails or its caller leaves, the next one begins it anew.</summary>
+    /// <summary>Returns the answer for a key. If the work fails or its caller cancels, the next caller starts it again.</summary>
     public async Task<T> Of(string key, Func<Task<T>> work, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(work);

@@ -4,16 +4,17 @@ using IPNetwork = System.Net.IPNetwork;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>Addresses and networks as the administrator writes them: never names, whose address somebody else decides, and never all there are.</summary>
+/// <summary>Addresses and networks as the administrator writes them. Host names are not accepted, because somebody else decides their address, and neither is
+/// the network of all addresses.</summary>
 public static class Networks
 {
-    // The machine itself, the links beside it, and where clouds hand out the secrets of their machines.
+    // The machine itself, link-local addresses, and the metadata addresses at which clouds give out the secrets of their machines.
     private static readonly IPNetwork[] Inner =
     [
         .. new[] { "0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "100.100.100.200/32", "::/127", "fe80::/10", "fd00:ec2::254/128" }.Select(IPNetwork.Parse),
     ];
 
-    /// <summary>Whether a setting of networks lets the house call an address. Inner addresses must be named themselves: a wide network around them is not
+    /// <summary>Whether a setting of networks lets the program call an address. Internal addresses must be named themselves: a wide network around them is not
     /// enough.</summary>
     public static bool Allow(string setting, IPAddress address)
     {
@@ -32,7 +33,7 @@ public static class Networks
     public static bool IsLoopback(string host) =>
         "localhost".Equals(host, StringComparison.OrdinalIgnoreCase) || (IPAddress.TryParse(host, out var address) && IsLoopback(address));
 
-    /// <summary>Whether an address is a loopback address, also as IPv6 writes those of IPv4.</summary>
+    /// <summary>Whether an address is a loopback address, including an IPv4 address mapped to IPv6.</summary>
     public static bool IsLoopback(IPAddress address) => IPAddress.IsLoopback(address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address);
 
     /// <summary>10.0.0.5 or 10.0.0.0/24; null for anything else, also for a network of all addresses.</summary>
@@ -50,7 +51,7 @@ public static class Networks
     /// <summary>Whether each part of a setting is an address or a network.</summary>
     public static bool AreReadable(string setting) => Split(setting).All(text => Read(text) is not null);
 
-    /// <summary>Those of a setting with commas between them.</summary>
+    /// <summary>Splits a comma-separated setting into its entries.</summary>
     public static IReadOnlyList<string> Split(string setting) =>
         (setting ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 }

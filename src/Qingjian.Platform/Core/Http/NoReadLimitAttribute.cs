@@ -1,5 +1,5 @@
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>A reading endpoint that waits for somebody else instead of working, and so takes none of the few turns of readers.</summary>
+/// <summary>Marks a read endpoint that mostly waits for somebody else instead of working. It takes none of the few slots for read requests.</summary>
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class NoReadLimitAttribute : Attribute;

@@ -3,8 +3,8 @@ using System.Net.Sockets;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>The line to an address that somebody typed. It reaches the internet and the networks that the operator listed, and nothing else. A name is
-/// resolved once and the address that was checked is the one that is called, since the name may stand for another a moment later.</summary>
+/// <summary>Connects to an address that a user entered. It reaches only the internet and the networks that the operator listed. A name is resolved once and the
+/// checked address is the one that is called, since the name may resolve to another address a moment later.</summary>
 /// <param name="networks">Inner addresses and networks that may be called, as <see cref="Networks"/> reads them.</param>
 public sealed class OutboundConnection(string networks)
 {
@@ -14,7 +14,7 @@ public sealed class OutboundConnection(string networks)
     internal Func<string, CancellationToken, Task<IPAddress[]>> Resolve { get; init; } = Dns.GetHostAddressesAsync;
     internal Func<IPEndPoint, CancellationToken, Task<Stream>> Dial { get; init; } = Open;
 
-    /// <summary>Whether a host is refused whatever names stand for: it is written as an address that may not be called, or none may be.</summary>
+    /// <summary>Whether a host is refused without resolving it: it is a literal address that may not be called, or no address at all may be called.</summary>
     /// <param name="host">Name or address.</param>
     /// <param name="listedOnly">Public addresses are refused too.</param>
     public bool Refuses(string host, bool listedOnly) =>
@@ -25,7 +25,7 @@ public sealed class OutboundConnection(string networks)
     /// <param name="port">1 to 65535.</param>
     /// <param name="listedOnly">Public addresses are refused too.</param>
     /// <param name="ct">Cancels.</param>
-    /// <exception cref="RefusedAddressException">None of its addresses may be called; none was.</exception>
+    /// <exception cref="RefusedAddressException">None of the host's addresses is allowed, and none was called.</exception>
     /// <exception cref="SocketException">The name is unknown, or nobody answers.</exception>
     public async Task<Stream> Connect(string host, int port, bool listedOnly, CancellationToken ct)
     {
@@ -44,8 +44,8 @@ public sealed class OutboundConnection(string networks)
         return await Dial(new(allowed[^1], port), ct);
     }
 
-    /// <summary>Makes this line the only way of a handler: a redirect or a proxy would lead elsewhere. A refusal comes as the inner exception of an
-    /// <see cref="HttpRequestException"/>.</summary>
+    /// <summary>Makes a handler connect only through this class, with redirects and proxies off because they would lead elsewhere. A refusal comes as the inner
+    /// exception of an <see cref="HttpRequestException"/>.</summary>
     /// <param name="handler">Not yet in use.</param>
     /// <param name="httpsOnly">Plain HTTP goes to listed networks alone.</param>
     public SocketsHttpHandler Guard(SocketsHttpHandler handler, bool httpsOnly)
@@ -79,5 +79,5 @@ public sealed class OutboundConnection(string networks)
     }
 }
 
-/// <summary>An <see cref="OutboundConnection"/> may not call an address. The message is for people, and does not tell what the name stands for.</summary>
+/// <summary>An <see cref="OutboundConnection"/> may not call an address. The message is for users and does not reveal what the name resolves to.</summary>
 public sealed class RefusedAddressException() : IOException("这个地址不在允许连接的范围内。内网的地址和不加密的连接，请运维人员先把它列入允许的网段");

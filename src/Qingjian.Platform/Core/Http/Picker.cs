@@ -1,6 +1,7 @@
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>The register from which the page has a text field chosen. What is sent is still the name, so a program may send any text.</summary>
+/// <summary>The register from which the page lets the user pick the value of a text field. The name is still what is sent, so a program may send any
+/// text.</summary>
 public enum Picker
 {
     /// <summary>None: it is typed.</summary>
@@ -12,7 +13,7 @@ public enum Picker
     /// <summary>Several units, with 、 between them.</summary>
     Units,
 
-    /// <summary>One outside department that is of the police.</summary>
+    /// <summary>One police department.</summary>
     Police,
 
     /// <summary>One procuratorate.</summary>
@@ -36,7 +37,7 @@ public enum Picker
     /// <summary>One colleague, or somebody from outside whose name is typed.</summary>
     Person,
 
-    /// <summary>Several of those, with 、 between them.</summary>
+    /// <summary>Several colleagues or outsiders, with 、 between them.</summary>
     People,
 
     /// <summary>One colleague, or several where the field is a list. Unlike all others it sends ids, not names.</summary>

@@ -3,7 +3,7 @@ namespace Qingjian.Platform.Core.Http;
 /// <summary>Writes a refusal as RFC 9457 problem details, with its code and its Chinese text.</summary>
 public static class Problems
 {
-    /// <summary>Whoever looks at several enterprises has to say for which one he acts.</summary>
+    /// <summary>A user who is viewing several enterprises must choose the one to act for.</summary>
     internal static readonly Refusal ChooseEnterprise = Refusal.Of("choose-enterprise", "现在看的是多家企业，请先在页面上方选定一家，再办理该事项。");
 
     /// <summary>Only the reserve of the disk is left.</summary>

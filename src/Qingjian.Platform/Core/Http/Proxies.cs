@@ -4,12 +4,13 @@ using IPNetwork = System.Net.IPNetwork;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>A proxy in front ends TLS: scheme and address of the person stand in its headers. Only a trusted proxy is believed.</summary>
+/// <summary>Supports a reverse proxy that terminates TLS and passes on the client's scheme and address in headers. Only the headers of a trusted proxy are
+/// accepted.</summary>
 public static class Proxies
 {
     private const string Setting = "Proxy:TrustedNetworks";
 
-    // Marks a request whose trusted proxy does not say how the person reached it.
+    // Marks a request whose trusted proxy does not report the scheme that the client used.
     private static readonly object SchemeUntold = new();
 
     /// <summary>Whether the settings name a proxy.</summary>
@@ -19,11 +20,11 @@ public static class Proxies
     public static bool CameUnencrypted(HttpContext http) =>
         !http.Request.IsHttps && http.Connection.RemoteIpAddress is { } from && !Networks.IsLoopback(from) && !http.Items.ContainsKey(SchemeUntold);
 
-    /// <summary>Reads <c>X-Forwarded-For</c> and <c>X-Forwarded-Proto</c> of the machine itself and of the configured proxies.
-    /// Stands before all that asks for scheme or address.</summary>
+    /// <summary>Reads <c>X-Forwarded-For</c> and <c>X-Forwarded-Proto</c> sent by the machine itself and by the configured proxies. Must run before any
+    /// middleware that uses the scheme or address.</summary>
     internal static void UseForwarded(this IApplicationBuilder app)
     {
-        // One step back only: further ones would believe a person within the trusted network, whose own header the proxy hands on.
+        // Only one hop is followed. More hops would trust a client within the trusted network, whose own header the proxy forwards.
         var options = new ForwardedHeadersOptions { ForwardedHeaders = ForwardedHeaders.XForwardedFor | ForwardedHeaders.XForwardedProto, ForwardLimit = 1 };
         foreach (var network in Trusted(app.ApplicationServices.GetRequiredService<IConfiguration>().GetSection(Setting)))
             options.KnownIPNetworks.Add(network);
@@ -40,7 +41,7 @@ public static class Proxies
     }
 
     /// <summary>The networks of the setting: a list, or one text with commas.</summary>
-    /// <exception cref="OptionsValidationException">One is no address and no network, or would trust everybody.</exception>
+    /// <exception cref="OptionsValidationException">An entry is neither an address nor a network, or would trust everybody.</exception>
     internal static List<IPNetwork> Trusted(IConfigurationSection setting)
     {
         var listed = (setting.Value ?? "").Split(',', StringSplitOptions.RemoveEmptyEntries);

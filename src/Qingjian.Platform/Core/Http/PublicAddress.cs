@@ -3,7 +3,7 @@ using System.Net.Sockets;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>Tells addresses of the internet from those that lead into somebody's own network, or nowhere.</summary>
+/// <summary>Distinguishes public internet addresses from private and unroutable ones.</summary>
 internal static class PublicAddress
 {
     private static readonly IPNetwork Global = IPNetwork.Parse("2000::/3"),
@@ -35,7 +35,8 @@ internal static class PublicAddress
         }.Select(IPNetwork.Parse),
     ];
 
-    /// <summary>An IPv4 address is judged as such also inside an IPv6 one. Of IPv6 only global unicast is public: so are none of its forms to come.</summary>
+    /// <summary>An IPv4 address embedded in an IPv6 address is judged as IPv4. In IPv6 only global unicast is public, so future address forms count as not
+    /// public.</summary>
     public static bool Is(IPAddress address)
     {
         if (address.IsIPv4MappedToIPv6 || Nat64.Contains(address))

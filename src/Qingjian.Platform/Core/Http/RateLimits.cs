@@ -3,13 +3,13 @@ using System.Threading.RateLimiting;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>Holds back whoever floods an open endpoint. Each process counts for itself: this spares the house, nothing depends on it.</summary>
+/// <summary>Throttles whoever floods an open endpoint. Each process counts for itself: the limit only reduces load, nothing depends on it.</summary>
 public static class RateLimits
 {
     /// <summary>Answers 429 beyond so many calls an hour from one address.</summary>
     /// <param name="endpoint">Endpoint.</param>
     /// <param name="times">Calls an hour.</param>
-    /// <param name="words">What the caller is told, Chinese.</param>
+    /// <param name="words">The message for the caller, in Chinese.</param>
     public static RouteHandlerBuilder AtMost(this RouteHandlerBuilder endpoint, int times, string words)
     {
         var limiter = PartitionedRateLimiter.Create<HttpContext, IPAddress>(http =>

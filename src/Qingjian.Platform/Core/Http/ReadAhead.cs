@@ -2,13 +2,14 @@ using System.Collections.Concurrent;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>Reads rows on one thread while another writes them, and never far ahead of it.</summary>
+/// <summary>Reads rows on one thread while another thread writes them out. The reader never gets far ahead of the writer.</summary>
 internal static class ReadAhead
 {
     private const int Batch = 250,
         MaxBatches = 4;
 
-    /// <summary>The same rows. A fault of the reading is thrown at their end, and the reading has ended when the enumerator is disposed of.</summary>
+    /// <summary>Yields the same rows. An exception from reading is thrown after the last row, and reading has stopped once the enumerator is disposed
+    /// of.</summary>
     public static IEnumerable<T> Of<T>(IAsyncEnumerable<T> rows, CancellationToken ct)
     {
         using var left = CancellationTokenSource.CreateLinkedTokenSource(ct);

@@ -2,8 +2,8 @@ using System.Threading.RateLimiting;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>Lets only a few questions to the interface be worked on at once, so that packets and acts find a thread and a connection however many people read.
-/// What pages ask by themselves shares fewer turns still. Each process counts for itself: this spares the house, nothing depends on it.</summary>
+/// <summary>Lets only a few read requests to the API run at once, so that packets and actions find a thread and a connection however many people read. Requests
+/// that pages send automatically share fewer slots still. Each process counts for itself: the limit only reduces load, nothing depends on it.</summary>
 internal sealed class ReadLimiter : IDisposable
 {
     private readonly ConcurrencyLimiter asked,
@@ -11,19 +11,19 @@ internal sealed class ReadLimiter : IDisposable
 
     public ReadLimiter(int cores)
     {
-        // After an act dozens of pages ask at once. Half of the cores stay free for people.
+        // After an action dozens of pages send requests at once. Half of the cores stay free for people.
         (asked, unasked) = (AtOnce(2 * cores), AtOnce(Math.Max(1, cores / 2)));
-        // A query of SQLite holds its thread, and the pool adds but two threads a second to its least number.
+        // A SQLite query blocks its thread, and above its minimum size the pool adds only two threads a second.
         ThreadPool.GetMinThreads(out var workers, out var ports);
         ThreadPool.SetMinThreads(Math.Max(workers, 4 * cores + 12), ports);
 
         static ConcurrencyLimiter AtOnce(int max) => new(new() { PermitLimit = max, QueueLimit = int.MaxValue });
     }
 
-    /// <summary>A turn ends after so long, and its question goes on beside the next: nobody waits for an export.</summary>
+    /// <summary>A slot is released after this time, and its request goes on alongside the next: nobody waits for an export.</summary>
     internal TimeSpan Longest { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>The same of what pages ask by themselves, so that one slow question does not keep a colleague's change from every page.</summary>
+    /// <summary>How long an automatic refresh holds its slot. It is short, so that one slow query does not delay a colleague's change on every page.</summary>
     internal TimeSpan LongestUnasked { get; init; } = TimeSpan.FromMilliseconds(100);
 
     public async Task Take(HttpContext http, RequestDelegate next)
@@ -39,7 +39,7 @@ internal sealed class ReadLimiter : IDisposable
         }
         var (turns, longest) = http.Request.Headers.ContainsKey(AutomaticRefresh.Header) ? (unasked, LongestUnasked) : (asked, Longest);
         using var turn = await turns.AcquireAsync(1, http.RequestAborted);
-        // It goes behind the people who are waiting, but keeps none of their turns.
+        // An automatic refresh queues behind the people who are waiting, but holds none of their slots.
         if (turns == unasked)
             (await asked.AcquireAsync(1, http.RequestAborted)).Dispose();
         await using var over = new Timer(_ => turn.Dispose(), null, longest, Timeout.InfiniteTimeSpan);

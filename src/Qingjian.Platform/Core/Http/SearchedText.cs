@@ -1,19 +1,19 @@
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>The ways in which the text of a search may be meant.</summary>
+/// <summary>The possible interpretations (readings) of a search text.</summary>
 public static partial class SearchedText
 {
-    /// <summary>With letters and digits in half width, and 怀远热力公司 as two words, so that it finds 怀远热力有限公司.</summary>
+    /// <summary>Converts letters and digits to half width, and splits 怀远热力公司 into two words, so that it finds 怀远热力有限公司.</summary>
     public static string Plain(string text) =>
         Company().Replace(string.Concat(text.Select(sign => Wide().IsMatch([sign]) ? CodeText.Narrow(sign) : sign)), "${limited} 公司");
 
     /// <summary>With letters and digits in full width.</summary>
     internal static string InFullWidth(string text) => string.Concat(text.Select(sign => char.IsAsciiLetterOrDigit(sign) ? (char)(sign + 'Ａ' - 'A') : sign));
 
-    /// <summary>As it was typed, plain, and as a paper's number is written: 环罚〔2026〕8号 for 环罚字[2026]第08号. Often these are one.</summary>
+    /// <summary>The text as typed, normalised, and written as a paper's number: 环罚〔2026〕8号 for 环罚字[2026]第08号. Often all three are the same.</summary>
     internal static List<string> Readings(string text) => [.. new[] { text, Plain(text), AsNumber(text) }.Distinct()];
 
-    /// <summary>What a number that is meant ends in, without its 号. Noughts that were typed before its count stay.</summary>
+    /// <summary>The ending of the number that is searched for, without its 号. Leading zeros typed before the serial number are kept.</summary>
     internal static string Ending(string word) => (Padded().IsMatch(Plain(word)) ? Plain(word) : AsNumber(word)).TrimEnd('号').ToLowerInvariant();
 
     private static string AsNumber(string text) => Customary().Replace(YearAndCount().Replace(Plain(text), "〔${year}〕${count}"), "");
@@ -27,7 +27,7 @@ public static partial class SearchedText
     [GeneratedRegex(@"(?<=\w{2}|[)）])(?<!有限|责任)(?:(?<limited>有限)(?:责任)?)?公司")]
     private static partial Regex Company();
 
-    // Without its brackets a number is told by its 号, or by the word before it.
+    // A number without brackets is recognised by its 号, or by the word before it.
     [GeneratedRegex(
         @"字?\s*(?:[^\w\s]\s*(?<year>(?:19|20)[0-9]{2})\s*年?[^\w\s.-]\s*第?\s*0*(?<count>[0-9]{1,6})(?![0-9])"
             + @"|(?<![0-9A-Za-z])(?<year>(?:19|20)[0-9]{2})\s*[年-]?\s*第?\s*0*(?<count>[0-9]{1,6})(?=\s*号)"

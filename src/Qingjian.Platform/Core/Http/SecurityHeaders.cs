@@ -9,7 +9,7 @@ internal static class SecurityHeaders
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; font-src 'self'; connect-src 'self'; worker-src 'self'; "
         + "media-src 'self' blob:; manifest-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'";
 
-    // Public pages that others may show within their own: nobody is signed in there and nothing can be done.
+    // Public pages that other sites may embed. Nobody is signed in there and no action is possible.
     private const string Embedded = "/public/embed";
 
     /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">A site that may embed is written wrongly.</exception>

@@ -6,28 +6,28 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>Answers the same question of many people once, and keeps the answer until one of its tables is written. Where the request does not
-/// share (<see cref="AnswerSharing"/>), or a query names the person who asks, it is simply run. Nobody may change what he is given.</summary>
+/// <summary>Runs a query that many people ask once, and caches the answer until one of its tables is written. If the request does not share
+/// (<see cref="AnswerSharing"/>), or a query names the caller, the query is simply run. Callers must not modify the result.</summary>
 public static class SharedAnswers
 {
     private static readonly TimeSpan QueryAge = TimeSpan.FromMinutes(10),
         WorkAge = TimeSpan.FromMinutes(1);
     private static readonly string Nobody = NewId.Make();
 
-    /// <summary>Who asks, where the present request shares answers; else null.</summary>
+    /// <summary>The caller, if the current request shares answers; otherwise null.</summary>
     public static Caller? Asker => AnswerSharing.Current?.Caller;
 
-    /// <summary>The rows of a query, shared with all whose query has the same SQL and values. It selects figures or fields, not whole things, and does
-    /// nothing to them outside the database.</summary>
+    /// <summary>The rows of a query, shared with all callers whose query has the same SQL and values. The query selects figures or fields, not whole entities,
+    /// and does nothing to them outside the database.</summary>
     public static Task<IReadOnlyList<T>> Shared<T>(this IQueryable<T> query, CancellationToken ct) =>
         Query<IReadOnlyList<T>>(query, async () => await query.ToListAsync(ct), null, false, ct);
 
-    /// <summary>The same for the number of rows.</summary>
+    /// <summary>The number of rows of a query, shared with all callers whose query has the same SQL and values.</summary>
     public static Task<int> SharedCount<T>(this IQueryable<T> rows, CancellationToken ct) =>
         Query(rows.Select(row => 1), () => rows.CountAsync(ct), null, false, ct);
 
-    /// <summary>The same for a query that takes only rows in one state and within the asker's own area, where it makes no difference whose guest he is.
-    /// Writes to rows in other states leave the answer as it is.</summary>
+    /// <summary>Shares a query that takes only rows in one state and within the caller's own area, where guest access makes no difference. Writes to rows in
+    /// other states do not invalidate the answer.</summary>
     public static Task<IReadOnlyList<T>> SharedInOwnArea<T>(this IQueryable<T> query, Enum state, CancellationToken ct) =>
         Query<IReadOnlyList<T>>(
             query,
@@ -37,11 +37,11 @@ public static class SharedAnswers
             ct
         );
 
-    /// <summary>What some work makes of several queries, shared with all who hold the same role in the same area. What depends on the clock, or on anything
-    /// else but tables, may be a minute old.</summary>
+    /// <summary>The result of work that runs several queries, shared with all who hold the same role in the same area. Anything that depends on the clock, or
+    /// on something other than tables, may be a minute old.</summary>
     /// <param name="db">The context that the work reads.</param>
-    /// <param name="question">Its name and everything but role and area on which it depends.</param>
-    /// <param name="work">Works it out.</param>
+    /// <param name="question">The name of the work, and everything on which it depends except role and area.</param>
+    /// <param name="work">Computes the answer.</param>
     /// <param name="ct">Cancels.</param>
     public static async Task<T> Shared<T>(this ModuleDb db, string question, Func<Task<T>> work, CancellationToken ct)
     {
@@ -52,14 +52,14 @@ public static class SharedAnswers
         return await request.Kept.Of<T>(new(key, reads, WorkAge, work), ct);
     }
 
-    /// <summary>The same for an answer that is the asker's own, and that he asks again and again. One that is <paramref name="lasting"/> is kept as
-    /// long as that of a query.</summary>
+    /// <summary>Caches an answer that is personal to the caller and is requested repeatedly. With <paramref name="lasting"/> it is cached as long as the answer
+    /// of a query.</summary>
     internal static Task<T> KeptForAsker<T>(this ModuleDb db, string question, Func<Task<T>> work, CancellationToken ct, bool lasting = false) =>
         AnswerSharing.Current is { Caller: var caller } request && db.Caller == caller
             ? request.Kept.Of<T>(
                 new(
                     $"{caller.PersonId} {caller.PostId} {RolesOf(caller)} {caller.Division} {caller.OrganisationId} {db.Today:O} {question}",
-                    // Its queries may name him, so the reads look out for an id that nobody has.
+                    // These queries may name the caller, so the read tracker watches for an id that nobody has.
                     new(Nobody),
                     lasting ? QueryAge : WorkAge,
                     work
@@ -68,7 +68,7 @@ public static class SharedAnswers
             )
             : work();
 
-    /// <summary>Rows in each state that occurs. The counts are kept: after a write only the states that it touched are counted again.</summary>
+    /// <summary>Counts the rows in each state that occurs. The counts are cached: after a write only the states that it touched are counted again.</summary>
     internal static Task<IReadOnlyDictionary<TState, int>> CountsBy<T, TState>(
         this IQueryable<T> rows,
         Expression<Func<T, TState>> state,
@@ -110,7 +110,7 @@ public static class SharedAnswers
             return await work();
         var values = command.Parameters.Cast<DbParameter>().Select(each => each.Value is DBNull ? null : each.Value).Prepend(command.CommandText);
         var key = Convert.ToHexString(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(values)));
-        // Where a query reads its table twice, a row in one state may decide on a row in another.
+        // If a query reads its table twice, a row in one state may affect the result for a row in another state.
         var table = Root(query.Expression)?.EntityType.GetTableName();
         var once = request.Kept.Tables(TableReads.In(command.CommandText)).Count(each => each == table) == 1;
         return await request.Kept.Of<T>(new(key, reads, QueryAge, work) { Table = once ? table : null, Mend = mend }, ct);

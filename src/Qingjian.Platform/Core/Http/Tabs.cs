@@ -10,11 +10,11 @@ public class Tabs<T>() : Dictionary<string, Expression<Func<T, bool>>>(StringCom
     /// <summary>There is no tab to count.</summary>
     internal virtual bool IsEmpty => Count == 0;
 
-    /// <summary>A tab with its word, which the page then shows.</summary>
+    /// <summary>Adds a tab with its label, so that the page shows it.</summary>
     /// <param name="name">Its name in <c>state</c>.</param>
     /// <param name="word">Chinese.</param>
-    /// <param name="condition">Which rows stand under it.</param>
-    /// <param name="across">Its rows stand under other tabs too.</param>
+    /// <param name="condition">Selects the rows of the tab.</param>
+    /// <param name="across">The tab's rows also appear under other tabs.</param>
     public void Add(string name, string word, Expression<Func<T, bool>> condition, bool across = false)
     {
         Add(name, condition);
@@ -37,7 +37,7 @@ public class Tabs<T>() : Dictionary<string, Expression<Func<T, bool>>>(StringCom
         return counts;
     }
 
-    /// <summary>Rows under the tab of this name as far as <see cref="Counts"/> tells; null when they must be counted.</summary>
+    /// <summary>The number of rows under the named tab, taken from <see cref="Counts"/>; null when they must be counted separately.</summary>
     internal virtual int? Total(IReadOnlyDictionary<string, int> counts, string? name) =>
         name is not null && ContainsKey(name) && counts.TryGetValue(name, out var count) ? count : null;
 
@@ -45,7 +45,7 @@ public class Tabs<T>() : Dictionary<string, Expression<Func<T, bool>>>(StringCom
     internal virtual Expression<Func<T, bool>>? Of(string? name) => name is not null && TryGetValue(name, out var condition) ? condition : null;
 }
 
-/// <summary>A tab for each state that rows are in, by its camelCase word, beside those with a condition of their own.</summary>
+/// <summary>A tab for each state that rows are in, keyed by the state's camelCase name, besides the tabs with a condition of their own.</summary>
 /// <param name="state">The state of a row.</param>
 public sealed class Tabs<T, TState>(Expression<Func<T, TState>> state) : Tabs<T>
     where TState : struct, Enum
@@ -55,7 +55,7 @@ public sealed class Tabs<T, TState>(Expression<Func<T, TState>> state) : Tabs<T>
 
     internal override bool IsEmpty => false;
 
-    /// <summary>Every row is in one state, so a tab with a condition of its own counts none anew.</summary>
+    /// <summary>Every row is already under a state tab, so a tab with its own condition adds nothing to the total.</summary>
     internal override IEnumerable<ShownTab> Shown() =>
         [
             .. base.Shown().Select(tab => tab with { Across = true }),
@@ -79,7 +79,7 @@ public sealed class Tabs<T, TState>(Expression<Func<T, TState>> state) : Tabs<T>
         return counts;
     }
 
-    /// <summary>Every row is in one state, so that the states add up to all.</summary>
+    /// <summary>Every row is in exactly one state, so the counts of the states add up to the total.</summary>
     internal override int? Total(IReadOnlyDictionary<string, int> counts, string? name) =>
         base.Total(counts, name)
         ?? (
@@ -97,7 +97,7 @@ public sealed class Tabs<T, TState>(Expression<Func<T, TState>> state) : Tabs<T>
 /// <summary>A tab above a list.</summary>
 /// <param name="Key">Its name in <c>state</c>.</param>
 /// <param name="Word">Chinese.</param>
-/// <param name="Across">Its rows stand under other tabs too, so it does not count towards all.</param>
+/// <param name="Across">The tab's rows also appear under other tabs, so it does not count towards the total.</param>
 public sealed record ShownTab(string Key, string Word, bool Across);
 
 /// <summary>Takes the rows of a tab.</summary>
@@ -106,7 +106,7 @@ public static class TabbedRows
     /// <summary>The rows under a tab; all of them without one.</summary>
     public static IQueryable<T> Under<T>(this IQueryable<T> rows, Tabs<T> tabs, string? name) => tabs.Of(name) is { } condition ? rows.Where(condition) : rows;
 
-    /// <summary>Machine code takes a millisecond to make, which pays only for many rows.</summary>
+    /// <summary>Compiling to machine code takes a millisecond, which pays only for many rows.</summary>
     internal static Func<T, TValue> CompileFor<T, TValue>(this Expression<Func<T, TValue>> field, int rows) =>
         field.Compile(preferInterpretation: rows < 2_000);
 }

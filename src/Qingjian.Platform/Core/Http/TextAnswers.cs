@@ -1,8 +1,8 @@
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>Hands on the answers of an outside service in UTF-8, so that libraries too can read one that answers in GBK.</summary>
-/// <param name="inner">The line to the service.</param>
-/// <param name="largest">The most bytes of an answer.</param>
+/// <summary>Converts the responses of an outside service to UTF-8, so that libraries can also read a service that answers in GBK.</summary>
+/// <param name="inner">The handler that calls the service.</param>
+/// <param name="largest">The maximum size of a response in bytes.</param>
 public sealed class TextAnswers(HttpMessageHandler inner, int largest) : DelegatingHandler(inner)
 {
     /// <inheritdoc/>

@@ -6,8 +6,8 @@ namespace Qingjian.Platform.Core.Http;
 /// <summary>A request holds U+0000 or half of a surrogate pair.</summary>
 internal sealed class UnfitTextException() : Exception("The request holds a character that cannot be stored.");
 
-/// <summary>Refuses such a request before any store sees its text, so that both answer alike: in the query string, in JSON, and in the fields of a form.
-/// The web server itself refuses U+0000 in the path and in headers.</summary>
+/// <summary>Refuses a request with unstorable characters in its query string, JSON or form fields before a database sees them, so that both engines answer
+/// alike. The web server itself refuses U+0000 in the path and in headers.</summary>
 internal static class TextGuard
 {
     public static Task Run(HttpContext http, RequestDelegate next)
@@ -22,7 +22,7 @@ internal static class TextGuard
         return next(http);
     }
 
-    // In UTF-16 and UTF-32 right text has bytes of nought. What such a body should not hold is replaced when it is stored.
+    // In UTF-16 and UTF-32 valid text contains zero bytes. Invalid characters in such a body are replaced when it is stored.
     private static bool IsWide(HttpRequest request) => request.GetTypedHeaders().ContentType?.Encoding is UnicodeEncoding or UTF32Encoding;
 
     // The form is read when its endpoint asks for it, and no sooner.

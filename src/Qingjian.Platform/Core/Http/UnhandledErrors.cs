@@ -7,7 +7,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>The one place where exceptions meet HTTP: a number and a sentence to the person, the detail to the log.</summary>
+/// <summary>The only place that turns exceptions into HTTP responses. The user gets a trace number and a sentence, and the details go to the log.</summary>
 internal sealed class UnhandledErrors(ILogger<UnhandledErrors> log) : IExceptionHandler
 {
     private const int KeyInSqlite = 1555,
@@ -21,26 +21,26 @@ internal sealed class UnhandledErrors(ILogger<UnhandledErrors> log) : IException
         var answer = exception switch
         {
             DbUpdateConcurrencyException => Refusal.ChangedByOther,
-            // Two people entered the same thing at once, and a key or a unique index stopped the second.
+            // Two people entered the same record at once, and a key or a unique index stopped the second.
             DbUpdateException
             {
                 InnerException: SqliteException { SqliteExtendedErrorCode: KeyInSqlite or UniqueInSqlite }
                     or PostgresException { SqlState: PostgresErrorCodes.UniqueViolation }
             } => Refusal.Of("changed-by-other", "同样的内容刚被登记，这次没有保存。请刷新后核对，不要重复登记。").WithStatus(409),
-            // The second: a text from a place that the guard does not see was searched for.
+            // The PostgreSQL error occurs when a search used text from a place that the text guard does not check.
             _ when exception.GetBaseException() is UnfitTextException or PostgresException { SqlState: PostgresErrorCodes.CharacterNotInRepertoire } =>
                 Refusal.Of("bad-request", "提交的内容里有不能保存的控制字符或者残缺的字符。请删去从别处粘贴来的部分，重新输入。").WithStatus(400),
-            // No refusal of what was sent: a phone or another program sends it again later.
+            // The content is not being refused: a phone or another program sends it again later.
             ClockHeldException => Refusal.Of("clock-held", exception.Message).WithStatus(503),
             RefusedException refused => refused.Refusal,
             BadHttpRequestException { StatusCode: 413 } => BodyLimits.TooLarge(httpContext),
             BadHttpRequestException bad when Where(bad) is { } field => new Refusal("bad-request", $"提交的内容无法读懂：请检查必填项、数字和日期的写法（{field}）。", new Dictionary<string, string[]> { [field] = ["没有填写、写法不对，或者不该有这一项。"] }).WithStatus(bad.StatusCode),
             BadHttpRequestException bad => Refusal.Of("bad-request", "提交的内容无法读懂：请检查必填项、数字和日期的写法。").WithStatus(bad.StatusCode),
-            // The first and the last day of the calendar can be typed, and nothing can be reckoned from them.
+            // The first and the last day of the calendar can be typed, and date calculations on them overflow.
             ArgumentOutOfRangeException { TargetSite: { } thrower } when IsOfCalendar(thrower) => Refusal.Of("bad-request",
                 "日期太早或者太晚，无法计算。请核对年份。").WithStatus(400),
             _ when httpContext.RequestServices.GetService<MainDatabase>() is { Damage.IsFound: true } => DatabaseDamage.Refusal.WithStatus(503),
-            // Its own words may name a logger of another area.
+            // The exception's own message is not shown, because it may name a logger of another area.
             DamagedDataException => Refusal.Of("data-damaged",
                 $"这段时间有数据在磁盘上损坏，不能读取。请改查其他时段，并请系统管理员从备份恢复（编号 {httpContext.TraceIdentifier}）。").WithStatus(500),
             _ when LostKeyException.Caused(exception) => Refusal.Of("key-lost",
@@ -55,7 +55,7 @@ internal sealed class UnhandledErrors(ILogger<UnhandledErrors> log) : IException
         };
         if (answer.Status >= 500 && exception is not ClockHeldException)
             log.LogError(exception, "Request {TraceIdentifier} broke.", httpContext.TraceIdentifier);
-        // The framework has cleared the answer, with its headers.
+        // The framework has cleared the response, including its headers.
         SecurityHeaders.Put(httpContext);
         if (answer.Status == StatusCodes.Status503ServiceUnavailable)
             httpContext.Response.Headers.RetryAfter = SecondsUntilRetry;
@@ -63,7 +63,7 @@ internal sealed class UnhandledErrors(ILogger<UnhandledErrors> log) : IException
         return true;
     }
 
-    // A year that no day has is refused by a method apart from the types.
+    // An out-of-range year is thrown by a helper method outside the date types.
     private static bool IsOfCalendar(MethodBase thrower) =>
         thrower.DeclaringType?.FullName is "System.DateOnly" or "System.DateTime" or "System.DateTimeOffset"
         || thrower.Name is "ThrowArgumentOutOfRange_BadYearMonthDay" or "ThrowArgumentOutOfRange_Year";

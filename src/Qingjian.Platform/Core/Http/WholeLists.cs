@@ -12,11 +12,11 @@ public static class WholeLists
 {
     private const int AtOnce = 500;
 
-    /// <summary>Rows that are sorted already. While they are gone through, the context can be asked nothing else.</summary>
+    /// <summary>All rows of a query that is already sorted. While they are enumerated, the context cannot run another query.</summary>
     public static async Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> sorted, CancellationToken ct) =>
         new Counted<T>(Allowed(await sorted.CountAsync(ct)), sorted.AsAsyncEnumerable(), ct);
 
-    /// <summary>The rows as the database shows them.</summary>
+    /// <summary>All rows, projected by the database.</summary>
     public static Task<IReadOnlyCollection<TView>> ToAll<T, TView>(
         this IQueryable<T> rows,
         ListQuery query,
@@ -25,11 +25,11 @@ public static class WholeLists
         CancellationToken ct
     ) => rows.Sorted(query, orders).Select(view).ToAll(ct);
 
-    /// <summary>Every row itself.</summary>
+    /// <summary>All rows, unprojected.</summary>
     public static Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, CancellationToken ct) =>
         rows.ToAll(query, orders, row => row, ct);
 
-    /// <summary>Every row of the tab that is asked.</summary>
+    /// <summary>All rows of the requested tab, projected by the database.</summary>
     public static Task<IReadOnlyCollection<TView>> ToAll<T, TView>(
         this IQueryable<T> rows,
         ListQuery query,
@@ -39,11 +39,11 @@ public static class WholeLists
         CancellationToken ct
     ) => rows.Under(tabs, query.State).ToAll(query, orders, view, ct);
 
-    /// <summary>Every row itself of the tab that is asked.</summary>
+    /// <summary>All rows of the requested tab, unprojected.</summary>
     public static Task<IReadOnlyCollection<T>> ToAll<T>(this IQueryable<T> rows, ListQuery query, Orders<T> orders, Tabs<T> tabs, CancellationToken ct) =>
         rows.Under(tabs, query.State).ToAll(query, orders, ct);
 
-    /// <summary>For rows with a text as id that need further questions to be shown: <paramref name="dress"/> is given some hundred at a time.</summary>
+    /// <summary>For rows with a text id whose views need further queries. <paramref name="dress"/> is given a few hundred rows at a time.</summary>
     public static Task<IReadOnlyCollection<TView>> ToAllDressed<T, TView>(
         this IQueryable<T> rows,
         ListQuery query,
@@ -53,7 +53,7 @@ public static class WholeLists
         CancellationToken ct
     ) => rows.Under(tabs, query.State).ToAllDressed(query, orders, row => row, dress, ct);
 
-    /// <summary>The same, where only a <paramref name="part"/> of each row is read.</summary>
+    /// <summary>Builds the views in batches, reading only a <paramref name="part"/> of each row.</summary>
     internal static async Task<IReadOnlyCollection<TView>> ToAllDressed<T, TView>(
         this IQueryable<T> rows,
         ListQuery query,
@@ -85,8 +85,8 @@ public static class WholeLists
     /// <summary>The rows of a page that was cut for a <see cref="ListQuery.Whole"/> query.</summary>
     internal static IReadOnlyList<T> ToAll<T>(this Page<T> whole) => Allowed(whole.Total) > 0 ? whole.Items : [];
 
-    // The conditions have found the ids. Asked again with each batch, they let the database prefer their index to the key, and read all rows every time.
-    // The filters of what the caller may see stay. Null for a query that is more than one table with conditions.
+    // Strips the conditions, which have already found the ids. If they were repeated with each batch, the database could prefer their index to the key and read
+    // all rows every time. The filters of what the caller may see stay. Returns null for a query that is more than one table with conditions.
     private static Expression? WithoutConditions(Expression query) =>
         query switch
         {

@@ -5,7 +5,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>JSON at the HTTP edge: what a request type cannot do without must be there, and what has no meaning is never stored.</summary>
+/// <summary>JSON settings for HTTP: the non-nullable members of a request type must be present, and meaningless values are never stored.</summary>
 internal static class WireJson
 {
     public static void Apply(JsonSerializerOptions options)
@@ -25,7 +25,7 @@ internal static class WireJson
                 property.IsRequired = true;
     }
 
-    // The reader lets a null through within a list, takes any number for one of a choice, and 1e999 for infinity.
+    // The JSON reader accepts null within a list, any number for an enum, and 1e999 as infinity.
     private static void NoteWhatHasNoMeaning(JsonTypeInfo type)
     {
         if (type.Kind != JsonTypeInfoKind.Object)

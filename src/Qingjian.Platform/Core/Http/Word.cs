@@ -1,7 +1,7 @@
 namespace Qingjian.Platform.Core.Http;
 
-/// <summary>A value of an enumeration in an address's query: the same camelCase word as in JSON bodies, which is also what the interface description names.
-/// The framework by itself would read only the spelling of the C# source.</summary>
+/// <summary>An enum value in a URL query, written as the same camelCase word as in JSON bodies and in the API description. The framework by itself would accept
+/// only the spelling of the C# source.</summary>
 /// <param name="Value">The value meant.</param>
 public readonly record struct Word<TEnum>(TEnum Value)
     where TEnum : struct, Enum
@@ -10,7 +10,7 @@ public readonly record struct Word<TEnum>(TEnum Value)
         .ToDictionary(value => JsonNamingPolicy.CamelCase.ConvertName(value.ToString()), StringComparer.OrdinalIgnoreCase);
 
 #pragma warning disable CA1000 // The framework looks for this very member on the type of the parameter.
-    /// <summary>Reads a word; capitals do not matter, numbers are no words.</summary>
+    /// <summary>Parses a word, ignoring case. Numbers are not accepted.</summary>
     public static bool TryParse(string? text, IFormatProvider? provider, out Word<TEnum> word)
     {
         var found = Known.TryGetValue(text ?? "", out var value);
@@ -22,6 +22,6 @@ public readonly record struct Word<TEnum>(TEnum Value)
     /// <summary>The value itself.</summary>
     public static implicit operator TEnum(Word<TEnum> word) => word.Value;
 
-    /// <summary>The word as it stands in an address.</summary>
+    /// <summary>The word as it is written in a URL.</summary>
     public override string ToString() => JsonNamingPolicy.CamelCase.ConvertName(Value.ToString());
 }

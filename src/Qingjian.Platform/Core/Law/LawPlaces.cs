@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Core.Law;
 
-/// <summary>Some shipped files are the plan or the rule of one province. They hold there and nowhere else.</summary>
+/// <summary>Some shipped files are the plan or the rule of one province. They apply only in that province.</summary>
 public static class LawPlaces
 {
     private static readonly Dictionary<string, string> Provinces = new(StringComparer.Ordinal)
@@ -13,7 +13,7 @@ public static class LawPlaces
         ["complaint-rewards/2015-01-01.json"] = "61",
     };
 
-    /// <summary>Says of the path of a law file whether the file holds in a division.</summary>
+    /// <summary>Returns a test of whether the law file at a path applies in a division.</summary>
     public static Func<string, bool> HoldsIn(string division) =>
         path => !Provinces.TryGetValue(path, out var province) || division.StartsWith(province, StringComparison.Ordinal);
 }

@@ -2,9 +2,9 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Law;
 
-/// <summary>The versions of a law table that one room alone reads, shipped or the bureau's own. The folders are read once; a broken file stops the
-/// start.</summary>
-/// <typeparam name="T">Its body; fields are written in snake_case.</typeparam>
+/// <summary>The versions of a law table that only one part of the program reads, whether shipped or the bureau's own. The folders are read once; a broken file
+/// prevents start-up.</summary>
+/// <typeparam name="T">The body of the table; fields are written in snake_case.</typeparam>
 public sealed class LawTable<T>
 {
     private readonly List<LawVersion<T>> inFolders = [];
@@ -12,7 +12,7 @@ public sealed class LawTable<T>
     private readonly OwnLaw? own;
     private volatile Versions? read;
 
-    /// <param name="storage">Says where the law files lie.</param>
+    /// <param name="storage">Says where the law files are stored.</param>
     /// <param name="kind">Folder of the table, e.g. <c>clue-sources</c>.</param>
     /// <param name="own">Given for a table that the bureau may upload as a sheet.</param>
     /// <exception cref="InvalidOperationException">The table is missing or cannot be read; the message says which file.</exception>
@@ -39,10 +39,11 @@ public sealed class LawTable<T>
     /// <summary>Every version that was not corrected, by path.</summary>
     public IReadOnlyList<LawVersion<T>> All => Present.Standing;
 
-    /// <summary>The same with those that were corrected.</summary>
+    /// <summary>Every version, including those that were corrected.</summary>
     public IReadOnlyList<LawVersion<T>> Ever => Present.Ever;
 
-    /// <summary>The version in force on a Beijing day; before the first one, the first. One that the bureau uploaded goes before any other.</summary>
+    /// <summary>The version in force on a Beijing day, or the first version for an earlier day. A version that the bureau uploaded takes precedence over any
+    /// other.</summary>
     public LawVersion<T> On(DateOnly day) =>
         All.Where(version => version.From <= day).MaxBy(version => (OwnLaw.Has(version.Path), version.From)) ?? All.MinBy(version => version.From)!;
 
@@ -84,7 +85,7 @@ public sealed class LawTable<T>
     private static LawVersion<T> Trusted(LawVersion<T> version, string word) =>
         word == "setting" ? version with { Setting = true } : version with { Trust = word, Setting = false };
 
-    // What later checks say of published files, by path, the oldest first.
+    // The trust levels that later reviews gave to published files, by path, oldest first.
     private static ILookup<string, string> Restated(string folder) =>
         (
             from file in Directory.Exists(folder) ? Directory.GetFiles(folder, "*.json") : []
@@ -116,7 +117,7 @@ public sealed record LawVersion<T>(DateOnly From, string Title, string Document,
     /// <summary>Its file below the folder of law files.</summary>
     public required string Path { get; init; }
 
-    /// <summary>It is a setting or an example, for which there is no text.</summary>
+    /// <summary>The version is a setting or an example, and has no official text behind it.</summary>
     public bool Setting { get; init; }
 
     internal string? Corrects { get; init; }

@@ -3,10 +3,10 @@ using System.Text.Json.Serialization;
 
 namespace Qingjian.Platform.Core.Law;
 
-/// <summary>The law files that the bureau uploaded as sheets and a second person put in force, as this program knows them now.</summary>
+/// <summary>The law files that the bureau uploaded as sheets and a second person put in force, as currently loaded in this process.</summary>
 public sealed class OwnLaw
 {
-    /// <summary>How their paths begin; the kind follows. It sorts after the folders of shipped files, which they may correct.</summary>
+    /// <summary>The prefix of uploaded paths, followed by the kind. It sorts after the folders of shipped files, which uploaded files may correct.</summary>
     public const string Folder = "uploaded/";
 
     private volatile IReadOnlyList<(string Path, ReadOnlyMemory<byte> Bytes)> files = [];
@@ -22,7 +22,7 @@ public sealed class OwnLaw
             WriteIndented = true,
         };
 
-    /// <summary>All of them. The list is replaced as a whole and never changed.</summary>
+    /// <summary>All uploaded files. The list is replaced as a whole and never modified.</summary>
     public IReadOnlyList<(string Path, ReadOnlyMemory<byte> Bytes)> Files
     {
         get => files;

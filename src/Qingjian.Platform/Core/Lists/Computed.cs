@@ -1,14 +1,14 @@
 namespace Qingjian.Platform.Core.Lists;
 
-/// <summary>A row that is worked out in memory, as the thing of its list. A list orders equal things by their id; this has none, so equal rows stay in the
-/// order in which they came.</summary>
-/// <param name="Row">What the list answers.</param>
+/// <summary>A row that is computed in memory, as the entity of its list. A list orders equal entities by their id; this record has none, so equal rows stay in
+/// the order in which they came.</summary>
+/// <param name="Row">The row that the list returns.</param>
 public sealed record Computed<TRow>(TRow Row);
 
 /// <summary>Orders of lists in memory.</summary>
 public static class ColumnOrders
 {
-    /// <summary>Lets every column sort, by the value that the export has of it.</summary>
+    /// <summary>Makes every column sortable by its exported value.</summary>
     public static ListDefinition<T, TRow> SortedByEveryColumn<T, TRow>(this ListDefinition<T, TRow> definition)
         where T : class
     {

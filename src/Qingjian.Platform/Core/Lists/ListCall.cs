@@ -4,8 +4,8 @@ using Qingjian.Platform.Core.Http;
 
 namespace Qingjian.Platform.Core.Lists;
 
-/// <summary>One request for a list. It calls the methods of the declaration as the framework calls a handler: each parameter is given by its type, which
-/// is the query, the filter, the cancellation token, or a service.</summary>
+/// <summary>One request for a list. It calls the methods of the declaration as the framework calls a handler: each parameter is resolved by its type as the
+/// query, the filter, the cancellation token, or a service.</summary>
 internal sealed class ListCall(ListQuery query, object filter, IServiceProvider services, CancellationToken ct)
 {
     public ListQuery Query { get; private set; } = query;
@@ -18,8 +18,8 @@ internal sealed class ListCall(ListQuery query, object filter, IServiceProvider 
     }
 
     /// <summary>Calls a method and waits for its result.</summary>
-    /// <param name="method">It answers a value, or a task of one.</param>
-    /// <param name="first">Its argument of the type that fits this; null for none.</param>
+    /// <param name="method">Returns a value, or a task of one.</param>
+    /// <param name="first">Passed to the parameter whose type it fits; null for none.</param>
     public async Task<object?> Call(Delegate method, object? first = null)
     {
         var result = Bind(method, first?.GetType())(first);
@@ -29,7 +29,7 @@ internal sealed class ListCall(ListQuery query, object filter, IServiceProvider 
         return method.Method.ReturnType.GetProperty(nameof(Task<>.Result))!.GetValue(task);
     }
 
-    /// <summary>A method with all its arguments but the one of the given type, for calling it once a row.</summary>
+    /// <summary>Binds all arguments of a method except the one of the given type, so that the method can be called once per row.</summary>
     public Func<object?, object?> Bind(Delegate method, Type? given)
     {
         var parameters = method.Method.GetParameters();

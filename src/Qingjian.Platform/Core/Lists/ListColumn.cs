@@ -3,10 +3,10 @@ namespace Qingjian.Platform.Core.Lists;
 /// <summary>How a page shows a cell.</summary>
 public enum CellKind
 {
-    /// <summary>As it is; a value of an enumeration by its word.</summary>
+    /// <summary>Plain text; an enum value is shown by its label.</summary>
     Text,
 
-    /// <summary>A figure, set to the right.</summary>
+    /// <summary>A number, aligned right.</summary>
     Number,
 
     /// <summary>An amount in yuan.</summary>
@@ -22,23 +22,24 @@ public enum CellKind
     State,
 }
 
-/// <summary>A word with its colour, for a column whose state is worked out. The export has the word alone.</summary>
+/// <summary>A word with its colour, for a column whose state is computed. The export contains only the word.</summary>
 public sealed record ColouredLabel(string Word, Vocabulary.Tone Tone = Vocabulary.Tone.Plain);
 
 /// <summary>One column of a list, for its page and its export alike.</summary>
 /// <param name="title">Heading, with the unit where the values have one, e.g. 限值（mg/m³）.</param>
-/// <param name="value">Works the cell out. Without it the cell is the row's field that is named like the column's key.</param>
-/// <param name="width">In characters of a spreadsheet, a Chinese one counting twice; a page takes seven pixels for each. 0 leaves it to the kind.</param>
+/// <param name="value">Computes the cell. Without it the cell is the row's field that is named like the column's key.</param>
+/// <param name="width">In characters of a spreadsheet, a Chinese one counting twice; a page takes seven pixels for each. 0 means the default width of the cell
+/// kind.</param>
 public sealed class ListColumn<TRow>(string title, Func<TRow, object?>? value, double width = 0)
 {
     /// <summary>A column that shows the row's field of the same name.</summary>
     public ListColumn(string title, double width = 0)
         : this(title, null, width) { }
 
-    /// <summary>The page leaves it out until somebody chooses it.</summary>
+    /// <summary>The page hides the column until the user chooses it.</summary>
     public bool Hidden { get; init; }
 
-    /// <summary>Stands on the page while there is no value, e.g. 未开始; 无 unless it is set. The export leaves the cell empty.</summary>
+    /// <summary>The text that the page shows while there is no value, e.g. 未开始; 无 by default. The export leaves the cell empty.</summary>
     public string? EmptyText { get; init; }
 
     /// <summary>Makes the column a deadline, and says whether it is still running. While it is, the page shows the time that is left.</summary>
@@ -47,10 +48,11 @@ public sealed class ListColumn<TRow>(string title, Func<TRow, object?>? value, d
     /// <summary>The name of the order that a click on its heading asks for, where that is not its key.</summary>
     public string? SortsBy { get; init; }
 
-    /// <summary>Where the type of the field does not tell it: a worked-out cell that is no text, an instant shown as its day, a kind in colour.</summary>
+    /// <summary>The cell kind, where the type of the field does not imply it: a computed cell that is not text, an instant shown as its day, or a kind shown in
+    /// colour.</summary>
     public CellKind? As { get; init; }
 
-    /// <summary>A text of several lines: a wide column, and a paragraph on the page of one thing.</summary>
+    /// <summary>A text of several lines: a wide column, and a paragraph on the page of one entity.</summary>
     public bool Paragraph { get; init; }
 
     internal string Title => title;
@@ -58,8 +60,8 @@ public sealed class ListColumn<TRow>(string title, Func<TRow, object?>? value, d
     internal Func<TRow, object?>? Value => value;
 }
 
-/// <summary>On a field of a list's filter that is yes or no, or a <see cref="Http.Word{TEnum}"/>: the page offers it beside the search field.</summary>
-/// <param name="label">Beside the tick, e.g. 只看逾期; or what is chosen, e.g. 严重程度.</param>
+/// <summary>Marks a boolean or <see cref="Http.Word{TEnum}"/> field of a list's filter that the page offers beside the search field.</summary>
+/// <param name="label">The label of the checkbox, e.g. 只看逾期, or of the choice, e.g. 严重程度.</param>
 [AttributeUsage(AttributeTargets.Parameter)]
 public sealed class OfferedAttribute(string label) : Attribute
 {

@@ -5,8 +5,8 @@ using Qingjian.Platform.Files.Sheets;
 
 namespace Qingjian.Platform.Core.Lists;
 
-/// <summary>The columns of a list by their keys, in the order of its export. They make the cells of the export and those that a page cannot read off a
-/// row.</summary>
+/// <summary>The columns of a list by their keys, in the order of its export. They build the cells of the export, and the cells that a page cannot take directly
+/// from a row.</summary>
 internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<TRow>>
 {
     private const double UsualWidth = 18,
@@ -32,7 +32,7 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
         return sheet;
     }
 
-    /// <summary>For each row the cells that are worked out, and the deadlines that are running.</summary>
+    /// <summary>Returns the computed cells and the running deadlines of each row.</summary>
     public List<RowCells> CellsOf(IEnumerable<TRow> rows)
     {
         var worked = this.Where(each => IsWorkedOut(each.Key, each.Value)).Select(each => (each.Key, Value: ValueOf(each.Key, each.Value))).ToList();
@@ -45,7 +45,7 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
         ];
     }
 
-    /// <summary>The filled cells that a page shows at first, in words.</summary>
+    /// <summary>The non-empty cells that a page shows by default, as text.</summary>
     public List<ListedFact> FactsOf(TRow row) =>
         [
             .. from each in this
@@ -64,7 +64,7 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
             select new ListedFact(each.Value.Title, text),
         ];
 
-    /// <summary>What the interface document tells the pages.</summary>
+    /// <summary>Describes the columns for the pages, in the API description.</summary>
     public List<ShownColumn> Described(Func<string, bool> sorts) =>
         [
             .. from each in this
@@ -83,7 +83,7 @@ internal sealed class ListColumns<TRow> : OrderedDictionary<string, ListColumn<T
             },
         ];
 
-    // A page shows no lists, so several names are joined here.
+    // A page cannot show a list in a cell, so a list of names counts as computed and is joined here.
     private static bool IsWorkedOut(string key, ListColumn<TRow> column) =>
         column.Value is not null || typeof(IEnumerable<string>).IsAssignableFrom(Field(key).PropertyType);
 

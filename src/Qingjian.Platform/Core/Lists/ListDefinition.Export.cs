@@ -36,14 +36,14 @@ public sealed partial class ListDefinition<T, TRow>
     {
         if (ExportReads is null)
             return entity => entity;
-        // A look at a planned visit is recorded only when the whole thing is read.
+        // Viewing a planned visit is recorded only when the whole entity is read.
         if (ExportReads.Body is not NewExpression { Members: { } names } fields || typeof(ITellsOfTask).IsAssignableFrom(typeof(T)))
             throw new InvalidOperationException($"ExportReads of the list {Title} must make an anonymous object, of a thing that tells of no task.");
         var filled = names.Zip(fields.Arguments, (name, value) => Expression.Bind(typeof(T).GetProperty(name.Name)!, value));
         return Expression.Lambda<Func<T, T>>(Expression.MemberInit(Expression.New(typeof(T)), filled), ExportReads.Parameters);
     }
 
-    // The ticked rows alone, also of a list that the database could not narrow to them.
+    // Keeps only the ticked rows, even for a list that the database could not filter by them.
     private static Whole Among(Whole all, string[]? ticked) =>
         ticked?.ToHashSet() is { } ids ? new(all.Rows.Where(row => ids.Contains($"{RowId!.GetValue(row)}")).ToList()) : all;
 

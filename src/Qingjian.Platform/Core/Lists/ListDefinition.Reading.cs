@@ -48,10 +48,10 @@ public sealed partial class ListDefinition<T, TRow>
         return found is Tabbed<T> own ? (own.Rows, own.Tabs, call.Query with { State = own.Under ?? call.Query.State }) : (found, declared, call.Query);
     }
 
-    // Without an order of its own a list that nobody has sorted stays as it comes.
+    // A list without a default order keeps the order of its source until the user sorts it.
     private Orders<T> OrdersOf(ListQuery query) => Unasked is null && !orders.Value.ContainsKey(query.Sort?.TrimStart('-') ?? "") ? [] : orders.Value;
 
-    /// <summary>Applies the declared search, county and days: for a total or another endpoint that must find the same things as the list.</summary>
+    /// <summary>Applies the declared search, county and days: for a total or another endpoint that must find the same entities as the list.</summary>
     public IQueryable<T> Narrowed(IQueryable<T> rows, ListQuery query)
     {
         if (!FiltersItself)
@@ -90,8 +90,8 @@ public sealed partial class ListDefinition<T, TRow>
     private Func<T, TValue> Compiled<TValue>(Expression<Func<T, TValue>> field) => (Func<T, TValue>)compiled.GetOrAdd(field, static each => each.Compile());
 }
 
-/// <summary>What a list's method answers where its tabs depend on the request, e.g. on the present time.</summary>
-/// <param name="Rows">All rows, under whatever tab.</param>
-/// <param name="Tabs">They take the place of the declared ones.</param>
+/// <summary>The result of a list's source whose tabs depend on the request, e.g. on the current time.</summary>
+/// <param name="Rows">The rows of all tabs.</param>
+/// <param name="Tabs">The tabs that replace the declared ones.</param>
 /// <param name="Under">The tab to show, where a filter overrules that of the query.</param>
 public sealed record Tabbed<T>(IQueryable<T> Rows, Tabs<T> Tabs, string? Under = null);

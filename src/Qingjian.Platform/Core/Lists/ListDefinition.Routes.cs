@@ -19,7 +19,7 @@ public sealed partial class ListDefinition<T, TRow>
         where TFilter : notnull =>
         Map<TFilter>(group, path, Source ?? throw new InvalidOperationException($"The list {Title} needs From."), Tabs ?? [], Topic, Exported);
 
-    /// <summary>The same for a list without filters of its own.</summary>
+    /// <summary>Maps the list and its export, for a list without filters of its own.</summary>
     public RouteHandlerBuilder Map(RouteGroupBuilder group, string path = "/") => Map<NoFilter>(group, path);
 
     internal RouteHandlerBuilder Map<TFilter>(
@@ -97,7 +97,7 @@ public sealed partial class ListDefinition<T, TRow>
 
     private ShownList Described(Type filter, Tabs<T> tabs, string? topic)
     {
-        // The build writes the interface document, so a declaration that does not hold together fails there.
+        // The build writes the API description, so an inconsistent declaration fails the build.
         _ = ExportedPart();
         if (ToRows is null)
             _ = View;
@@ -129,8 +129,8 @@ public sealed partial class ListDefinition<T, TRow>
 /// <summary>The filter of a list that has none of its own.</summary>
 internal sealed record NoFilter;
 
-/// <summary>What stands above an export.</summary>
+/// <summary>The heading of an export.</summary>
 /// <param name="Title">Also the name of the file.</param>
 /// <param name="Scope">Which rows, in words; null for all.</param>
-/// <param name="ObjectId">What the audit trail notes it under, where that is not the declared id.</param>
+/// <param name="ObjectId">The id under which the audit log records the export, where that is not the declared id.</param>
 public sealed record ExportHead(string Title, string? Scope, string? ObjectId = null);

@@ -6,15 +6,15 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Core.Lists;
 
-// Answers the one search from the rows, numbers, texts and columns of the list.
+// Serves the global search from the rows, numbers, texts and columns of the list.
 public sealed partial class ListDefinition<T, TRow>
 {
-    /// <summary>Its rows bear the ids of things that other lists show, and further numbers by which the one search finds these.</summary>
+    /// <summary>The list's rows carry the ids of entities that other lists show, and further numbers by which the global search finds those entities.</summary>
     public bool HasOtherNumbers { get; init; }
 
     private static Expression<Func<T, string>> IdField => Listing.Ties<T>.TextId!;
 
-    // A list that needs a parameter, such as the parts of one thing, is not searched.
+    // A list that needs a parameter, such as the parts of one entity, is not searched.
     private SearchedList? ForSearch(Type filterType, Delegate from, Tabs<T> tabs)
     {
         if (Listing.Ties<T>.TextId is null || filterType.GetConstructors() is not [var make] || !make.GetParameters().All(each => each.HasDefaultValue))
@@ -47,7 +47,7 @@ public sealed partial class ListDefinition<T, TRow>
             return [];
         var shown = ToRows is null ? await some.Select(View).ToListAsync(call.Stop) : await Shown(entities, call);
         var caller = services.GetRequiredService<CallerContext>();
-        // The two readings belong together row by row; where a row came or went between them, they tell no facts.
+        // The two query results are paired row by row. If a row was added or removed between the queries, no facts are returned.
         return
         [
             .. entities.Select(

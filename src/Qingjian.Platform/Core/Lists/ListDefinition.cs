@@ -10,8 +10,9 @@ namespace Qingjian.Platform.Core.Lists;
 /// The declaration of a list. From it come the endpoint with its search, filters, tabs and orders, the export, and the columns of the page. Columns are given
 /// by their keys, in the order of the export.
 /// </summary>
-/// <typeparam name="T">What is listed: a stored thing, or what is worked out in memory.</typeparam>
-/// <typeparam name="TRow">What the endpoint answers of each. A field that is named as one of the thing's holds just that.</typeparam>
+/// <typeparam name="T">What is listed: a stored entity, or what is computed in memory.</typeparam>
+/// <typeparam name="TRow">What the endpoint returns for each entity. A field with the same name as one of the entity's holds just that field's
+/// value.</typeparam>
 public sealed partial class ListDefinition<T, TRow>
     where T : class
 {
@@ -23,11 +24,12 @@ public sealed partial class ListDefinition<T, TRow>
     private readonly Lazy<Orders<T>> orders;
     private readonly Lazy<List<MemberExpression>> shared = new(SharedFields);
 
-    /// <summary>The list of a thing with a life (a state machine), with a tab for each state.</summary>
+    /// <summary>The list of an entity type with a state machine, with a tab for each state.</summary>
     /// <param name="title">Title of the export, e.g. 规则草案.</param>
-    /// <param name="reads">Duty of whoever may look.</param>
-    /// <param name="at">Instant that the days of the filter are about; the latest stands first.</param>
-    /// <param name="view">Makes the row within the query. Without it or <see cref="ToRows"/>, each field is the thing's of the same name.</param>
+    /// <param name="reads">Permission needed to view the list.</param>
+    /// <param name="at">The instant to which the date filter applies; the latest comes first.</param>
+    /// <param name="view">Makes the row within the query. Without it or <see cref="ToRows"/>, each field is copied from the entity's field of the same
+    /// name.</param>
     public ListDefinition(string title, Permission reads, Expression<Func<T, DateTimeOffset?>>? at, Expression<Func<T, TRow>>? view = null)
     {
         (Title, Reads, At) = (title, reads, at);
@@ -37,73 +39,73 @@ public sealed partial class ListDefinition<T, TRow>
 
     /// <summary>Any other list.</summary>
     /// <param name="title">Title of the export.</param>
-    /// <param name="reads">Duty of whoever may look.</param>
-    /// <param name="exported">Kind, object type and object id under which the audit trail notes an export.</param>
+    /// <param name="reads">Permission needed to view the list.</param>
+    /// <param name="exported">Kind, object type and object id under which the audit log records an export.</param>
     /// <param name="from">See <see cref="Source"/>.</param>
-    /// <param name="view">Makes the row within the query. Without it or <see cref="ToRows"/>, each field is the thing's of the same name.</param>
+    /// <param name="view">Makes the row within the query. Without it or <see cref="ToRows"/>, each field is copied from the entity's field of the same
+    /// name.</param>
     public ListDefinition(string title, Permission reads, (string Kind, string Type, string Id) exported, Delegate from, Expression<Func<T, TRow>>? view = null)
         : this(title, reads, null, view) => (Exported, Source) = (exported, from);
 
-    /// <summary>
-    /// Finds the things. Its parameters are given by their types: <see cref="ListQuery"/>, the filter, the cancellation token, services. It answers an
-    /// <see cref="IQueryable{T}"/>, a <see cref="Tabbed{T}"/>, things in memory, or a <see cref="Page{T}"/> that it has cut itself; also as a task, or as an
-    /// <see cref="Vocabulary.Outcome{T}"/> that may refuse. One that takes the query is narrowed further only by what is declared here. One that does not
-    /// is searched in every text that thing and row share, and narrowed by their county.
-    /// </summary>
+    /// <summary>Finds the entities. The delegate's parameters are supplied by their types: <see cref="ListQuery"/>, the filter, the cancellation token,
+    /// services. It returns an <see cref="IQueryable{T}"/>, a <see cref="Tabbed{T}"/>, entities in memory, or a <see cref="Page{T}"/> that it has cut itself;
+    /// also as a task, or as an <see cref="Vocabulary.Outcome{T}"/> that may refuse. A source that takes the query is narrowed further only by what is declared
+    /// here. A source that does not is searched in every text that entity and row share, and narrowed by their county.</summary>
     public Delegate? Source { get; init; }
 
-    /// <summary>Makes rows outside the database: a method from one thing to its row, or from a list of things to a task of their rows. Its further parameters
-    /// are given as those of <see cref="Source"/>.</summary>
+    /// <summary>Makes rows outside the database: a method from one entity to its row, or from a list of entities to a task of their rows. Its further
+    /// parameters are supplied like those of <see cref="Source"/>.</summary>
     public Delegate? ToRows { get; init; }
 
     /// <summary>For a large table with wide rows: the only fields that an export reads, as <c>c => new { c.Id, c.Title }</c>. <see cref="ToRows"/> then gets
-    /// things whose other fields are unset.</summary>
+    /// entities whose other fields are unset.</summary>
     public Expression<Func<T, object>>? ExportReads { get; init; }
 
-    /// <summary>A method that answers the <see cref="ExportHead"/>, where that depends on the request. Its parameters are given as those of
+    /// <summary>A method that returns the <see cref="ExportHead"/>, where that depends on the request. Its parameters are supplied like those of
     /// <see cref="Source"/>.</summary>
     public Delegate? Head { get; init; }
 
     /// <summary>The texts that a search looks in, besides the numbers.</summary>
     public IReadOnlyList<Expression<Func<T, string?>>>? Texts { get; init; }
 
-    /// <summary>The numbers and codes by which people search for one thing.</summary>
+    /// <summary>The numbers and codes by which people search for one entity.</summary>
     public IReadOnlyList<Expression<Func<T, string?>>> Numbers { get; init; } = [];
 
-    /// <summary>The division that a thing belongs to.</summary>
+    /// <summary>The division that an entity belongs to.</summary>
     public Expression<Func<T, string>>? County { get; init; }
 
     /// <summary><see cref="Source"/> searches and filters by county in a way that cannot be declared, e.g. in other tables too. <see cref="Numbers"/> and
     /// <see cref="County"/> then say what it covers, and are not applied a second time.</summary>
     public bool FiltersItself { get; init; }
 
-    /// <summary>The instant that the days of the filter are about.</summary>
+    /// <summary>The instant to which the date filter applies.</summary>
     public Expression<Func<T, DateTimeOffset?>>? At { get; init; }
 
-    /// <summary>The conditions above the list.</summary>
+    /// <summary>The tabs above the list.</summary>
     public Tabs<T>? Tabs { get; init; }
 
-    /// <summary>What rows can be sorted by, besides the fields that thing and row share.</summary>
+    /// <summary>What rows can be sorted by, besides the fields that entity and row share.</summary>
     public Orders<T> Orders { get; } = [];
 
-    /// <summary>Only <see cref="Orders"/> sort: for a large table, where an order needs an index, and for things in memory that come sorted.</summary>
+    /// <summary>Only <see cref="Orders"/> can be sorted by. Set for a large table, where an order needs an index, and for entities in memory that are already
+    /// sorted.</summary>
     public bool OnlyOwnOrders { get; init; }
 
-    /// <summary>The order of rows that nobody has sorted, <c>-</c> in front for descending. Without it the latest stand first, or things stay in the order
-    /// in which <see cref="Source"/> gives them.</summary>
+    /// <summary>The default order, with <c>-</c> in front for descending. Without it the latest come first, or entities stay in the order in which
+    /// <see cref="Source"/> gives them.</summary>
     public string? Sort { get; init; }
 
-    /// <summary>Topic of the live signals upon which the page looks again; that of its life unless it is set.</summary>
+    /// <summary>Topic of the live signals upon which the page reloads the list; by default the topic of the entity's state machine.</summary>
     public string? Topic { get; init; }
 
-    /// <summary>Rows can be ticked for an action of the page's own. Those of things with a life can be ticked anyway.</summary>
+    /// <summary>Rows can be ticked for an action of the page's own. Rows of entities with a state machine can be ticked anyway.</summary>
     public bool IsSelectable { get; init; }
 
-    /// <summary>The type with a life whose ids the rows bear, where that is not what is listed.</summary>
+    /// <summary>The entity type with a state machine whose ids the rows carry, where that is not the listed type.</summary>
     public Type? RowsOf { get; init; }
 
-    /// <summary>Makes the row, in a query too.</summary>
-    /// <exception cref="ArgumentException">There is no view, and the thing lacks a field of the row.</exception>
+    /// <summary>Converts an entity to its row; usable within a query.</summary>
+    /// <exception cref="ArgumentException">There is no view, and the entity lacks a field of the row.</exception>
     public Expression<Func<T, TRow>> View => view.Value;
 
     /// <summary>The columns as an export writes them.</summary>
@@ -139,7 +141,7 @@ public sealed partial class ListDefinition<T, TRow>
                     .Select(each => Expression.Lambda<Func<T, string?>>(each, Thing)),
         ];
 
-    // What belongs to the whole house shows no area and is not filtered by one.
+    // What belongs to the whole installation shows no area and is not filtered by one.
     private Expression<Func<T, string>>? Area =>
         County ?? (!NarrowsItself && shared.Value.Find(IsCounty) is { } county ? Expression.Lambda<Func<T, string>>(county, Thing) : null);
 
@@ -169,7 +171,7 @@ public sealed partial class ListDefinition<T, TRow>
         return Expression.Lambda<Func<T, TRow>>(Expression.New(row, fields), Thing);
     }
 
-    // An order that is not known sorts by the first, so that of unsorted rows stands first.
+    // An unknown sort name falls back to the first order, so the default order is put first.
     private Orders<T> AllOrders()
     {
         Dictionary<string, Expression<Func<T, object?>>> all = [];

@@ -3,12 +3,12 @@ using Qingjian.Platform.Core.Http;
 
 namespace Qingjian.Platform.Core.Lists;
 
-/// <summary>What the interface document tells the pages of a list.</summary>
-/// <param name="Topic">Topic of the live signals upon which they look again.</param>
-/// <param name="Sort">The order of rows that nobody has sorted.</param>
+/// <summary>The description of a list that the pages get from the API description.</summary>
+/// <param name="Topic">Topic of the live signals upon which the pages reload the list.</param>
+/// <param name="Sort">The default order.</param>
 /// <param name="Columns">In the order of the export.</param>
-/// <param name="Tabs">Besides that of all rows.</param>
-/// <param name="Filters">Those that the page offers by itself.</param>
+/// <param name="Tabs">The tabs besides the one for all rows.</param>
+/// <param name="Filters">The filters that the page offers automatically.</param>
 /// <param name="Ticks">Rows can be ticked, to act on several at once.</param>
 public sealed record ShownList(
     string? Topic,
@@ -19,24 +19,24 @@ public sealed record ShownList(
     bool Ticks
 )
 {
-    /// <summary>Its rows have a life, and whoever holds one of these duties can take an act on many of them; null for other lists.</summary>
+    /// <summary>The rows have a state machine, and a holder of one of these permissions can run a bulk action on them; null for other lists.</summary>
     public IReadOnlyList<Permission>? Many { get; init; }
 }
 
-/// <summary>The duties with which acts are taken on many things of a type.</summary>
+/// <summary>The permissions that allow bulk actions on entities of a type.</summary>
 internal sealed record RowActions(Type Thing, IEnumerable<Permission> Duties);
 
 /// <summary>A <see cref="ListColumn{TRow}"/> as the pages get it.</summary>
 /// <param name="Key">Its name in an export's <c>columns</c>.</param>
 /// <param name="Label">Its heading.</param>
-/// <param name="WorkedOut">Its cells come beside the rows (<see cref="Http.RowCells"/>).</param>
-/// <param name="Kind">Null where the type of the field tells it.</param>
+/// <param name="WorkedOut">The cells are computed and sent beside the rows (<see cref="Http.RowCells"/>).</param>
+/// <param name="Kind">Null where the type of the field implies the kind.</param>
 public sealed record ShownColumn(string Key, string Label, bool WorkedOut, CellKind? Kind)
 {
-    /// <summary>In characters; 0 leaves it to the kind.</summary>
+    /// <summary>The width in characters; 0 means the default width of the cell kind.</summary>
     public double Width { get; init; }
 
-    /// <summary>It is a deadline.</summary>
+    /// <summary>The column is a deadline.</summary>
     public bool Due { get; init; }
 
     /// <summary>A text of several lines.</summary>
@@ -45,20 +45,20 @@ public sealed record ShownColumn(string Key, string Label, bool WorkedOut, CellK
     /// <summary>Left out until somebody chooses it.</summary>
     public bool Hidden { get; init; }
 
-    /// <summary>Stands for an absent value.</summary>
+    /// <summary>The text shown for a missing value.</summary>
     public string? None { get; init; }
 
-    /// <summary>The order that sorts by it; null where none does.</summary>
+    /// <summary>The name of the order that sorts by this column; null if there is none.</summary>
     public string? Sort { get; init; }
 }
 
-/// <summary>A filter that bears <see cref="OfferedAttribute"/>.</summary>
+/// <summary>A filter that is marked with <see cref="OfferedAttribute"/>.</summary>
 /// <param name="Key">Its name in the query.</param>
 /// <param name="Label">Chinese.</param>
 /// <param name="Choices">Words by value; null for yes or no.</param>
 public sealed record ShownFilter(string Key, string Label, IReadOnlyDictionary<string, string>? Choices);
 
-/// <summary>Metadata of a list's endpoint. The description is made only when the interface document is.</summary>
+/// <summary>Metadata of a list's endpoint. The list is described only when the API description is generated.</summary>
 public sealed record DeclaredList(Func<IServiceProvider, ShownList> Describe, Func<ListKeys> Keys);
 
 /// <summary>What the rows of a list are found by.</summary>

@@ -19,12 +19,12 @@ internal sealed class Favourites
 
 /// <param name="Favourites">Addresses of the caller's favourite functions.</param>
 /// <param name="Off">Parts that the bureau has switched off.</param>
-/// <param name="Roles">Which role holds which duty, to say who may open what he may not.</param>
-/// <param name="CoversInstallation">His area is wide enough to change what holds for the whole installation.</param>
+/// <param name="Roles">Which role holds which permission, to tell the caller who may open the pages that he may not.</param>
+/// <param name="CoversInstallation">The caller's area is wide enough to change settings of the whole installation.</param>
 /// <param name="Assistant">The assistant is switched on.</param>
-/// <param name="AssistantLog">Its log is offered: while it is on, and afterwards to the auditor.</param>
-/// <param name="NoLoggers">The bureau has none, so their parts are among those that are off.</param>
-/// <param name="SmallOffice">Its administrators may hold further posts.</param>
+/// <param name="AssistantLog">The assistant's log is offered: while the assistant is on, and afterwards to the auditor.</param>
+/// <param name="NoLoggers">The bureau has no loggers, so the parts that need them count as switched off.</param>
+/// <param name="SmallOffice">The bureau is a small office, whose administrators may hold further posts.</param>
 /// <param name="FirstDay">The day on which the installation came into use.</param>
 internal sealed record MenuChoices(
     IReadOnlyList<string> Favourites,
@@ -40,7 +40,7 @@ internal sealed record MenuChoices(
 
 internal sealed record PermissionsOfRole(Role Role, IReadOnlyList<Permission> Duties);
 
-/// <summary>What the server keeps about the menu. The functions themselves are declared in the pages.</summary>
+/// <summary>The server's data about the menu. The functions themselves are declared in the pages.</summary>
 internal static class MenuModule
 {
     private const string OffKey = "Menu:PartsOff";

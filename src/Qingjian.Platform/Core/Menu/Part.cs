@@ -1,6 +1,7 @@
 namespace Qingjian.Platform.Core.Menu;
 
-/// <summary>What a bureau may switch off. That hides it from the menu and the search; its routes, its jobs and its rows in the inbox go on.</summary>
+/// <summary>A part of the program that a bureau may switch off. This only hides the part from the menu and the search; its routes, jobs and inbox rows keep
+/// working.</summary>
 internal enum Part
 {
     [Label("在线监控")]

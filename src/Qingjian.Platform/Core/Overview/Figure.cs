@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Core.Overview;
 
-/// <summary>A number that people read, with what it counts and the way to the rows behind it.</summary>
+/// <summary>A number shown to users, with its definition and a link to the rows that it counts.</summary>
 /// <param name="Title">E.g. 反馈逾期.</param>
 /// <param name="Value">The number; null where there is nothing to count from.</param>
 /// <param name="Unit">E.g. 家.</param>

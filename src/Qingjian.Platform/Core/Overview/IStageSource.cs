@@ -3,15 +3,15 @@ using Qingjian.Platform.Core.Access;
 namespace Qingjian.Platform.Core.Overview;
 
 /// <summary>One step on the way from a supervision order to a penalty case.</summary>
-/// <param name="Order">Its place on the way, small first.</param>
-/// <param name="Reached">What came as far as this in the days looked at.</param>
-/// <param name="Waiting">What waits at it now; late things last.</param>
+/// <param name="Order">The position of the step, smallest first.</param>
+/// <param name="Reached">How many reached this step in the period.</param>
+/// <param name="Waiting">What waits at this stage now; overdue entities last.</param>
 /// <param name="Days">Median days that it took from the step before; null for the first step, or when nothing came.</param>
-/// <param name="DaysBefore">The same in as many days before these; null likewise.</param>
-/// <param name="Needs">Duty without which it is not shown.</param>
+/// <param name="DaysBefore">The median for the preceding period of equal length; null in the same cases.</param>
+/// <param name="Needs">Permission without which the stage is not shown.</param>
 public sealed record Stage(int Order, Figure Reached, IReadOnlyList<Figure> Waiting, decimal? Days, decimal? DaysBefore, Permission Needs);
 
-/// <summary>A module's steps on that way. Register with <c>AddScoped&lt;IStageSource, …&gt;()</c>.</summary>
+/// <summary>A module's steps between supervision order and penalty case. Register with <c>AddScoped&lt;IStageSource, …&gt;()</c>.</summary>
 public interface IStageSource
 {
     /// <summary>Its steps, within the caller's area.</summary>
@@ -21,7 +21,7 @@ public interface IStageSource
     Task<IReadOnlyList<Stage>> Read(string? division, StageSpan span, CancellationToken ct);
 }
 
-/// <summary>The days over which steps are counted, and as many before them.</summary>
+/// <summary>The period over which steps are counted, and the preceding period of equal length.</summary>
 /// <param name="From">First Beijing day.</param>
 /// <param name="To">Last, inclusive.</param>
 public sealed record StageSpan(DateOnly From, DateOnly To)
@@ -32,18 +32,18 @@ public sealed record StageSpan(DateOnly From, DateOnly To)
     /// <summary>How many days.</summary>
     public int Length => To.DayNumber - From.DayNumber + 1;
 
-    /// <summary>First of as many days before.</summary>
+    /// <summary>The first day of the preceding period of equal length.</summary>
     public DateOnly Before => From.AddDays(-Length);
 
-    /// <summary>The days and the area as a list is asked for them.</summary>
+    /// <summary>The days and the area as the query string of a list.</summary>
     public string Asked(string? division) => string.Create(CultureInfo.InvariantCulture, $"from={From:yyyy-MM-dd}&to={To:yyyy-MM-dd}{Area('&', division)}");
 
-    /// <summary>The area alone, after what stands in an address already.</summary>
+    /// <summary>The area as a query parameter, to append to a URL.</summary>
     /// <param name="before">? or &amp;.</param>
     /// <param name="division">Division code; null or empty for none.</param>
     public static string Area(char before, string? division) => string.IsNullOrEmpty(division) ? "" : $"{before}division={division}";
 
-    /// <summary>The middle of some durations in days, one decimal; null for none. Durations below nought are left out.</summary>
+    /// <summary>The median of some durations in days, to one decimal; null for none. Negative durations are left out.</summary>
     public static decimal? Median(IEnumerable<TimeSpan> took)
     {
         var sorted = took.Where(each => each >= TimeSpan.Zero).Order().ToList();

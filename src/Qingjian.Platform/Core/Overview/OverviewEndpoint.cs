@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Http;
 
 namespace Qingjian.Platform.Core.Overview;
 
-/// <summary>总览: the numbers of every room that the caller's post may see, each with the way to its rows.</summary>
+/// <summary>总览: the figures of every module that the caller's post may see, each with a link to its rows.</summary>
 internal static class OverviewEndpoint
 {
     public static void Map(IEndpointRouteBuilder app) => app.MapGroup("/api").MapGet("/overview", Handle).Requires(Permission.SignedIn).WithTags("overview").WithSummary("总览");

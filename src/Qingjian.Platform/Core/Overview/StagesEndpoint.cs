@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Overview;
 
-/// <summary>督办、线索和案件: how much came how far in the last 90 days, how long each step takes, and what waits.</summary>
+/// <summary>督办、线索和案件: how many reached each step in the last 90 days, how long each step takes, and what is waiting.</summary>
 internal static class StagesEndpoint
 {
     private const int Days = 90;

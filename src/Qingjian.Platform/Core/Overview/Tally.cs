@@ -2,12 +2,12 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Overview;
 
-/// <summary>A figure with its share in each division, so that a screen goes through the counties without asking again.</summary>
+/// <summary>A figure with its share in each division, so that a screen can step through the counties without another request.</summary>
 /// <param name="Title">What is counted.</param>
 /// <param name="Unit">E.g. 件.</param>
 /// <param name="Definition">What is counted and what is not, in Chinese.</param>
 /// <param name="Path">Console address of the rows; with <c>division</c> added, of those in one part.</param>
-/// <param name="Parts">Rows by their division code; one without any is left out.</param>
+/// <param name="Parts">The number of rows by division code; a division without rows is left out.</param>
 public sealed record Tally(string Title, string Unit, string Definition, string Path, IReadOnlyDictionary<string, int> Parts)
     : Figure(Title, Parts.Values.Sum(), Unit, Definition, Path)
 {

@@ -1,11 +1,11 @@
 namespace Qingjian.Platform.Core.Rules;
 
-/// <summary>What people read of a rule, whatever it is a rule about.</summary>
+/// <summary>The descriptive part of a rule, independent of the type that the rule checks.</summary>
 public abstract partial record RuleHeading
 {
     private protected RuleHeading(string code, string condition, string article) => (Code, Condition, Article) = (code, condition, article);
 
-    /// <summary>Code of its refusal. A rule that passes on the refusal of another service keeps that one's code.</summary>
+    /// <summary>The code of the rule's refusal. A rule that passes on the refusal of another service keeps that refusal's code.</summary>
     public string Code { get; init; }
 
     /// <summary>What has to be true, in Chinese and without a full stop, e.g. 案卷中有证据.</summary>
@@ -20,16 +20,16 @@ public abstract partial record RuleHeading
     /// <summary>A sentence that is added to the message where the remedy depends on the step.</summary>
     public string Advice { get; init; } = "";
 
-    /// <summary>The work that meets it, as an inbox item names it.</summary>
+    /// <summary>The work that satisfies the rule, as an inbox item names it.</summary>
     public string? Todo { get; init; }
 
-    /// <summary>It is about the person who asks: he is offered no button, and an attempt is audited.</summary>
+    /// <summary>The rule is about the caller: while it is broken no button is offered, and an attempt is audited.</summary>
     public bool OfCaller { get; init; }
 
     /// <summary>While it is broken the action is not offered at all. Its test must not rely on the rules before it.</summary>
     public bool Hides { get; init; }
 
-    /// <summary>It has to hold after the step too, so the check of the file tests it again.</summary>
+    /// <summary>The rule must still hold after the step, so the check of the case file tests it again.</summary>
     public bool Lasts { get; init; }
 
     /// <summary>Number of the fatal defect (评查细则) that a decided case has if it breaks this lasting rule.</summary>
@@ -53,11 +53,9 @@ public abstract partial record RuleHeading
     }
 }
 
-/// <summary>
-/// One condition of an action. Rules stand in lists, and every way in reads the same list through <see cref="RuleChecks"/>. The first sentence of a
-/// message says what is wrong, and the rest what to do.
-/// </summary>
-/// <typeparam name="T">What it looks at.</typeparam>
+/// <summary>One condition of an action. Rules are grouped in lists, and every entry point checks the same list through <see cref="RuleChecks"/>. The first
+/// sentence of a message says what is wrong, and the rest what to do.</summary>
+/// <typeparam name="T">The subject that the rule checks.</typeparam>
 public sealed record Rule<T> : RuleHeading
 {
     private readonly Func<T, ValueTask<Refusal?>> test;
@@ -66,7 +64,7 @@ public sealed record Rule<T> : RuleHeading
     public Rule(string code, string condition, string article, Func<T, bool> broken, string message)
         : this(code, condition, article, it => broken(it) ? message : null) { }
 
-    /// <summary>The same where the test reads the database.</summary>
+    /// <summary>With a test that reads the database and gives the whole refusal.</summary>
     public Rule(string code, string condition, string article, Func<T, Task<bool>> broken, string message)
         : this(code, condition, article, async it => await broken(it) ? message : null) { }
 
@@ -74,7 +72,7 @@ public sealed record Rule<T> : RuleHeading
     public Rule(string code, string condition, string article, Func<T, string?> why)
         : this(code, condition, article, it => why(it) is { } message ? Refusal.Of(code, message) : null) { }
 
-    /// <summary>The same where the test reads the database.</summary>
+    /// <summary>With a test that reads the database and gives the whole refusal.</summary>
     public Rule(string code, string condition, string article, Func<T, Task<string?>> why)
         : this(code, condition, article, async it => await why(it) is { } message ? Refusal.Of(code, message) : null) { }
 
@@ -82,30 +80,31 @@ public sealed record Rule<T> : RuleHeading
     public Rule(string code, string condition, string article, Func<T, Refusal?> why)
         : base(code, condition, article) => test = it => new(why(it));
 
-    /// <summary>The same where the test reads the database.</summary>
+    /// <summary>With a test that reads the database and gives the whole refusal.</summary>
     public Rule(string code, string condition, string article, Func<T, Task<Refusal?>> why)
         : base(code, condition, article) => test = it => new(why(it));
 
     private Rule(RuleHeading heading, Func<T, ValueTask<Refusal?>> test)
         : base(heading) => this.test = test;
 
-    /// <summary>Why it is broken; null when it holds.</summary>
+    /// <summary>Returns the refusal if the rule is broken, or null when it holds.</summary>
     public async ValueTask<Refusal?> Why(T subject) => await test(subject) is { } why ? Worded(why) : null;
 
-    /// <summary>The same for a rule that reads no database.</summary>
-    /// <exception cref="InvalidOperationException">It does.</exception>
+    /// <summary>Checks a rule that reads no database, synchronously.</summary>
+    /// <exception cref="InvalidOperationException">The rule reads the database and has to be awaited.</exception>
     public Refusal? WhyNow(T subject) =>
         Why(subject).AsTask() is { IsCompleted: true } done
             ? done.GetAwaiter().GetResult()
             : throw new InvalidOperationException($"The rule {Code} has to be awaited.");
 
-    /// <summary>The same rule in a list about something else, from which its own subject is taken.</summary>
+    /// <summary>Adapts the rule to a list about another type, from which the rule's own subject is taken.</summary>
     public Rule<TOuter> For<TOuter>(Func<TOuter, T> subject) => new(this, outer => test(subject(outer)));
 
-    /// <summary>The same where the subject has to be read first.</summary>
+    /// <summary>Adapts the rule to another type, where the subject has to be loaded first.</summary>
     public Rule<TOuter> For<TOuter>(Func<TOuter, Task<T>> subject) => new(this, async outer => await test(await subject(outer)));
 
-    /// <summary>The same rule for each of several subjects, with the words that say which one breaks it. Without any it holds.</summary>
+    /// <summary>Applies the rule to each of several subjects, prefixing the message with the words that name the failing subject. Without subjects the rule
+    /// holds.</summary>
     public Rule<TOuter> ForEach<TOuter>(Func<TOuter, IEnumerable<(T Subject, string Which)>> subjects) => new(this, async outer =>
         {
             foreach (var (subject, which) in subjects(outer))
@@ -114,6 +113,6 @@ public sealed record Rule<T> : RuleHeading
             return null;
         });
 
-    /// <summary>The same rule where it applies only while something holds.</summary>
+    /// <summary>Returns the rule limited to subjects that meet a condition.</summary>
     public Rule<T> When(Func<T, bool> applies) => new(this, subject => applies(subject) ? test(subject) : default);
 }

@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Rules;
 
-/// <summary>Tests lists of rules. They bind every caller.</summary>
+/// <summary>Checks lists of rules. The rules apply to every caller.</summary>
 public static class RuleChecks
 {
     /// <summary>The refusal of the first broken rule, or null.</summary>
@@ -16,17 +16,17 @@ public static class RuleChecks
         return null;
     }
 
-    /// <summary>The same for rules that read no database.</summary>
+    /// <summary>The refusal of the first broken rule, or null, for rules that read no database.</summary>
     public static Refusal? CheckNow<T>(this ModuleDb db, IEnumerable<Rule<T>> rules, T subject) => rules.WhyNow(subject);
 
-    /// <summary>The refusals of all of them, for a form or a row that shows every fault at once.</summary>
+    /// <summary>The refusals of all broken rules, for a form or a row that shows every fault at once.</summary>
     public static List<Refusal> CheckEach<T>(this ModuleDb db, IEnumerable<Rule<T>> rules, T subject) =>
         [.. rules.Select(rule => db.CheckNow([rule], subject)).OfType<Refusal>()];
 
-    /// <summary>The first broken one of some rules that read no database; null when all hold.</summary>
+    /// <summary>The first broken rule among rules that read no database; null when all hold.</summary>
     public static Rule<T>? FirstBroken<T>(this IEnumerable<Rule<T>> rules, T subject) => rules.FirstOrDefault(rule => rule.WhyNow(subject) is not null);
 
-    /// <summary>Its refusal.</summary>
+    /// <summary>The refusal of the first broken rule among rules that read no database; null when all hold.</summary>
     public static Refusal? WhyNow<T>(this IEnumerable<Rule<T>> rules, T subject) =>
         rules.Select(rule => rule.WhyNow(subject)).FirstOrDefault(why => why is not null);
 }

@@ -3,18 +3,18 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Search;
 
-/// <summary>A row of the search index that has the words. Whether the caller may see it, or find it by them, its list says.</summary>
+/// <summary>A row of the search index that contains the words. The entity's list decides whether the caller may see it, or find it by those words.</summary>
 internal sealed record Candidate(string Thing, string Id, string Words);
 
-/// <summary>Asks the one search index for the newest things of the caller's area that have some words.</summary>
+/// <summary>Queries the shared search index for the newest entities in the caller's area that contain the given words.</summary>
 internal sealed class Candidates(MainDatabase database, PlatformDb db, IEnterpriseNames names) : IIndexedIds
 {
     private const int MaxOfAKind = 1_000;
 
-    // PostgreSQL finds all matches before it sorts them, so a common word is first looked for in so many of the newest rows.
+    // PostgreSQL finds all matches before it sorts them, so a common word is first searched for in this many of the newest rows.
     private const int Newest = 20_000;
 
-    // The digits of a province, a city and a county.
+    // The number of digits in the code of a province, a city and a county.
     private static readonly int[] Levels = [2, 4, 6];
 
     public async Task<List<string>> Of<T>(string text, CancellationToken ct)
@@ -23,8 +23,8 @@ internal sealed class Candidates(MainDatabase database, PlatformDb db, IEnterpri
         return (await Having([typeof(T).Name], words, MaxOfAKind, ct)).ConvertAll(each => each.Id);
     }
 
-    /// <param name="entities">Names of the classes that he may read.</param>
-    /// <param name="words">Each must stand somewhere, in one of its readings.</param>
+    /// <param name="entities">Names of the classes that the caller may read.</param>
+    /// <param name="words">Each word must occur somewhere, in one of its readings.</param>
     /// <param name="max">How many are wanted.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<List<Candidate>> Having(IReadOnlyList<string> entities, IEnumerable<IReadOnlyList<string>> words, int max, CancellationToken ct)
@@ -33,7 +33,7 @@ internal sealed class Candidates(MainDatabase database, PlatformDb db, IEnterpri
         static string Pattern(string text) => $"%{string.Join('%', text.Split(' ').Select(Listing.Pattern))}%";
         var likes = asked.Select(readings => $"({string.Join(" OR ", readings.Select(text => $@"s.words LIKE {Value(values, Pattern(text))} ESCAPE '\'"))})");
         var where = string.Join(" AND ", [.. likes, .. Reach(entities, values)]);
-        // Whichever reading a row fits, it has the pairs that all of them share.
+        // Whichever reading of a word a row matches, the row contains the character pairs that all readings share.
         var pairs = asked.SelectMany(readings => readings.Select(ListFilters.PairsOf).Aggregate(Enumerable.Intersect)).Distinct().ToList();
         if (pairs.Count == 0)
             return await Read($"platform_search s WHERE {where} ORDER BY s.position DESC", max, values, ct);
@@ -48,14 +48,14 @@ internal sealed class Candidates(MainDatabase database, PlatformDb db, IEnterpri
             );
         }
         var (border, found) = await AmongNewest(Newest);
-        // One pair, such as the 12 of 12号, may stand in a tenth of all rows. To read on is then quicker than the index.
+        // A single pair, such as the 12 of 12号, may occur in a tenth of all rows. Scanning further is then quicker than using the index.
         if (pairs.Count == 1 && found.Count > 0 && found.Count < max)
             (border, found) = await AmongNewest(10 * Newest);
         if (found.Count == max)
             return found;
         var holds = $"search_holds(search_pairs(words), {Value(values, string.Join(' ', pairs))})";
         var indexed = $"SELECT * FROM platform_search s WHERE {holds} AND {InArea(values)} OFFSET 0";
-        // Where the first hits are at hand, the others are only counted, and their order does not matter.
+        // Once there are enough hits to show first, the others are only counted, and their order does not matter.
         var order = found.Count < max / 3 ? "ORDER BY s.position DESC" : "";
         return [.. found, .. await Read($"({indexed}) s WHERE s.position <= {border} AND {where} {order}", max - found.Count, values, ct)];
 
@@ -66,7 +66,7 @@ internal sealed class Candidates(MainDatabase database, PlatformDb db, IEnterpri
         }
     }
 
-    /// <summary>The things of the enterprises that a word finds by a new name, which their older matters do not bear.</summary>
+    /// <summary>Finds the entities of enterprises whose new name matches a word. Their older matters still carry the former name.</summary>
     public async Task<List<Candidate>> OfRenamed(IReadOnlyList<string> entities, string word, int max, CancellationToken ct)
     {
         if (await names.RenamedTo(word, ct) is not { Count: > 0 } firms)
@@ -76,7 +76,7 @@ internal sealed class Candidates(MainDatabase database, PlatformDb db, IEnterpri
         return await Read($"platform_search s WHERE {where} ORDER BY s.position DESC", max, values, ct);
     }
 
-    // Else the things of other counties and other firms would take the places of his own.
+    // Limits the search to the caller's scope. Otherwise entities of other counties and other firms would crowd out the caller's own.
     private IEnumerable<string> Reach(IReadOnlyList<string> entities, List<object> values)
     {
         var me = db.Caller;
@@ -87,7 +87,7 @@ internal sealed class Candidates(MainDatabase database, PlatformDb db, IEnterpri
             yield return $"({OfFirms(me.Enterprises.Append(own), values)} OR {ofNoFirm})";
     }
 
-    // The things of the bureaus above may be his to read.
+    // The caller may be allowed to read entities of the superior bureaus.
     private string InArea(List<object> values)
     {
         var area = db.Caller.Division;

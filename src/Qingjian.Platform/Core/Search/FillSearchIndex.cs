@@ -4,8 +4,8 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Core.Search;
 
-/// <summary>Enters into the search index what an earlier build stored, the oldest first. It asks in plain SQL, because to translate a question for each
-/// kind of thing would take seconds.</summary>
+/// <summary>Adds to the search index what an earlier build stored, oldest first. It uses plain SQL, because translating a query for each entity type would take
+/// seconds.</summary>
 internal sealed class FillSearchIndex(MainDatabase database, IServiceProvider scope) : IDataMigration
 {
     private const int AtOnce = 200;

@@ -1,8 +1,9 @@
 namespace Qingjian.Platform.Core.Search;
 
-/// <summary>The one search index, for a search that is about one kind of thing.</summary>
+/// <summary>The shared search index, for a search within one entity type.</summary>
 public interface IIndexedIds
 {
-    /// <summary>The newest things of the caller's area that have all words of a text somewhere. The caller's own query says which he may see.</summary>
+    /// <summary>The newest entities in the caller's area that contain all words of a text somewhere. The caller's own query decides which of them he may
+    /// see.</summary>
     Task<List<string>> Of<T>(string text, CancellationToken ct);
 }

@@ -7,7 +7,8 @@ using Qingjian.Platform.Documents.Papers.Issuing;
 
 namespace Qingjian.Platform.Core.Search;
 
-/// <summary>Finds matters of every kind in the search index, and asks their lists about them, so that nobody finds what his lists would not show him.</summary>
+/// <summary>Finds matters of every kind in the search index and checks them against their lists, so that callers find only what their lists would show
+/// them.</summary>
 internal sealed class MatterSearch(
     PlatformDb db,
     Candidates index,
@@ -23,7 +24,7 @@ internal sealed class MatterSearch(
         MaxSources = 3,
         MaxCounted = 200;
 
-    // The titles of the inbox, and what the bureau does next, are for its own people.
+    // Inbox titles and the bureau's next steps are shown only to the bureau's own staff.
     private bool Official => db.Caller is { EnterpriseId: null, OnlyReports: false, IsOutside: false };
 
     public async Task<FoundMatters> Find(string? typed, int max, CancellationToken ct)
@@ -58,7 +59,7 @@ internal sealed class MatterSearch(
             .ThenBy(rows => rows.Key, StringComparer.Ordinal)
             .Take(max);
         var papers = await Papers([.. byKind[nameof(Paper)]], ct);
-        // A word such as 举报 stands in many rows where no list searches it, and those must not crowd out the older hits.
+        // A word such as 举报 occurs in many rows in fields that no list searches. Those rows must not crowd out the older hits.
         if (cut && looked == MaxCounted && entities.Count + papers.Count < MaxCounted / 10)
             return await Find(text, max, 10 * MaxCounted, ct);
         var numbered = byKind.Where(some => readable.GetValueOrDefault(some.Key)?.List.OtherNumbers == true).SelectMany(some => some).ToHashSet();
@@ -81,7 +82,7 @@ internal sealed class MatterSearch(
             await Sources(hits.UnionBy(related, hit => hit.Id), ct)
         )
         {
-            // That there are more is said only where he sees most of them.
+            // Further hits are announced only if the caller may see most of the candidates.
             More = cut && total >= MaxCounted / 2,
         };
     }
@@ -90,7 +91,7 @@ internal sealed class MatterSearch(
     {
         var all = await index.Having(entities, words.Select(word => SearchedText.Readings(word.ToLowerInvariant())), looked, ct);
         var cut = all.Count == looked;
-        // The thing whose number ends so may be older than all of these.
+        // The entity whose number has this ending may be older than all candidates found so far.
         if (cut && ending is not null)
             all.AddRange(
                 await index.Having(
@@ -107,8 +108,8 @@ internal sealed class MatterSearch(
         return ([.. all.Distinct()], cut);
     }
 
-    // Each word stands in a field that the list searches, or in the title. 12345 扬尘 asks for where a matter came from too; one word alone would so find
-    // every matter of a kind.
+    // Keeps the ids for which each word occurs in a field that the list searches, or in the title. A search of several words, such as 12345 扬尘, also matches
+    // where a matter came from; for a single word that would find every matter of a kind.
     private async Task<List<string>> Confirmed(SearchedKind kind, List<string> ids, string[] words, ILookup<string, TurnRow> entries, CancellationToken ct)
     {
         var asked = false;
@@ -138,7 +139,7 @@ internal sealed class MatterSearch(
         return sources;
     }
 
-    // 2: one of its numbers ends in just this number, 1: in these digits, as 1412 in 412.
+    // Scores 2 if one of the numbers ends in exactly this number, and 1 if it only ends in these digits, as 1412 ends in 412.
     private static int Fit(IEnumerable<string> numbers, string? end) =>
         numbers
             .Select(number => Plain(number).TrimEnd('号'))
@@ -152,7 +153,7 @@ internal sealed class MatterSearch(
 
     private static string Plain(string number) => string.Concat(number.Select(sign => Listing.Brackets.Contains(sign, StringComparison.Ordinal) ? '|' : sign));
 
-    // Only where the number leaves no doubt which matter is meant.
+    // Related matters are listed only if the number leaves no doubt which matter is meant.
     private async Task<List<MatterHit>> Related(List<MatterHit> hits, string? end, CancellationToken ct)
     {
         var meant = hits.FindAll(hit => hit.ByNumber && Fit(hit.Numbers, end) == Fit(hits[0].Numbers, end));
@@ -173,7 +174,7 @@ internal sealed class MatterSearch(
     private async Task<ILookup<string, TurnRow>> Turns(List<string> ids, CancellationToken ct) =>
         (ids.Count == 0 ? [] : await db.Set<TurnRow>().AsNoTracking().Where(row => ids.Contains(row.ObjectId)).ToListAsync(ct)).ToLookup(row => row.ObjectId);
 
-    // In their order, without those that no list shows the caller.
+    // Builds the hits in the order of the entities, without those that no list shows the caller.
     private async Task<List<MatterHit>> Hits(IEnumerable<IGrouping<string, TurnRow>> entities, CancellationToken ct)
     {
         var (all, hits) = (entities.Where(rows => rows.Any(row => row.Ordinal == 0)).ToList(), new Dictionary<string, MatterHit>());

@@ -7,16 +7,16 @@ using Qingjian.Platform.Documents.Papers.Issuing;
 
 namespace Qingjian.Platform.Core.Search;
 
-/// <summary>Knows which matters came of one another, such as the clue, the task and the case of a complaint.</summary>
+/// <summary>Knows which matters arose from one another, such as the clue, the task and the case of a complaint.</summary>
 public interface IRelatedMatters
 {
-    /// <summary>Ids of the matters that belong with one. The search shows only those that the caller's lists show.</summary>
+    /// <summary>Ids of the matters related to the given one. The search shows only those that the caller's lists show.</summary>
     Task<IReadOnlyList<string>> Of(string id, CancellationToken ct);
 }
 
-/// <param name="Hits">Those whose number ends as was typed, then the open ones, the latest first.</param>
+/// <param name="Hits">First the matters whose number ends as typed, then the open ones, the latest first.</param>
 /// <param name="Total">How many there are.</param>
-/// <param name="Related">What belongs with the one matter whose number was typed.</param>
+/// <param name="Related">The matters related to the single matter whose number was typed.</param>
 /// <param name="Kinds">How many of each kind, the commonest first.</param>
 /// <param name="Sources">The sources that most of the hits are about.</param>
 internal sealed record FoundMatters(
@@ -35,13 +35,13 @@ internal sealed record ConcernedSource(string Id, string Name, int Count);
 
 internal sealed record KindFound(string Kind, int Count);
 
-/// <param name="Id">Of the thing or the paper.</param>
+/// <param name="Id">Id of the entity or the paper.</param>
 /// <param name="Kind">Chinese word for its kind.</param>
 /// <param name="Title">Number and target.</param>
-/// <param name="Numbers">Its own, and those of others that it bears.</param>
+/// <param name="Numbers">The matter's own numbers, and those of other matters that it carries.</param>
 /// <param name="State">Chinese word for its state.</param>
 /// <param name="Path">Its page in the console.</param>
-/// <param name="Facts">What its list shows of it.</param>
+/// <param name="Facts">The cells that the matter's list shows for it.</param>
 internal sealed record MatterHit(
     string Id,
     string Kind,
@@ -52,7 +52,7 @@ internal sealed record MatterHit(
     IReadOnlyList<ListedFact> Facts
 )
 {
-    /// <summary>What is wrong, where the thing says it.</summary>
+    /// <summary>What is wrong, if the entity states it.</summary>
     public string? Matter { get; init; }
 
     /// <summary>One of its numbers ends as was typed.</summary>
@@ -65,15 +65,15 @@ internal sealed record MatterHit(
     [JsonIgnore]
     public string? EnterpriseId { get; init; }
 
-    /// <summary>The route that answers its time line and what may be done next; null where there is none.</summary>
+    /// <summary>The route that returns the entity's history and next actions; null where there is none.</summary>
     public string? FilePath { get; init; }
 
-    /// <summary>The thing that a paper belongs to.</summary>
+    /// <summary>The entity that a paper belongs to.</summary>
     [JsonIgnore]
     public string? OwnerId { get; init; }
 }
 
-/// <summary>The one search over matters.</summary>
+/// <summary>The global search over matters.</summary>
 public static class SearchModule
 {
     private const int Usual = 12,

@@ -5,26 +5,26 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Core.Search;
 
-/// <summary>A list that the one search asks.</summary>
-/// <param name="Life">Of its things; null for a list that only knows other numbers.</param>
+/// <summary>A list that the global search queries.</summary>
+/// <param name="Life">The store of the list's entities; null for a list that only holds additional numbers.</param>
 /// <param name="Path">Its route.</param>
-/// <param name="Reads">Duty of whoever may read it.</param>
-/// <param name="List">How it is asked.</param>
-/// <param name="HasFile">The same duty reads one thing below that route.</param>
+/// <param name="Reads">Permission needed to read the list.</param>
+/// <param name="List">How the list is queried.</param>
+/// <param name="HasFile">The same permission allows reading a single entity below that route.</param>
 internal sealed record SearchedKind(EntityStore? Life, string Path, Permission Reads, SearchedList List, bool HasFile)
 {
-    /// <summary>It has no list that could be asked (<see cref="SearchedByTitle"/>).</summary>
+    /// <summary>The entity type has no list that could be queried (<see cref="SearchedByTitle"/>).</summary>
     public bool ByTitle { get; init; }
 }
 
-/// <summary>The lists of things with a life, as the routes have them.</summary>
+/// <summary>The lists of entities with a state machine, as found in the routes.</summary>
 internal sealed class SearchedKinds(EndpointDataSource endpoints, IEnumerable<EntityStore> lives)
 {
     private readonly Lazy<List<SearchedKind>> all = new(() => Read(endpoints, lives));
 
     public IReadOnlyList<SearchedKind> All => all.Value;
 
-    /// <summary>Of each kind the main list among those that he may read: the one below which its things are read.</summary>
+    /// <summary>For each entity type, the main list among those that the caller may read: the list below whose route single entities are read.</summary>
     public IEnumerable<SearchedKind> For(Caller caller) => All.Where(kind => caller.May(kind.Reads)).DistinctBy(kind => kind.List.Thing);
 
     private static List<SearchedKind> Read(EndpointDataSource endpoints, IEnumerable<EntityStore> lives)

@@ -7,10 +7,11 @@ namespace Qingjian.Platform.Core.Settings;
 /// <summary>Settings that are stored in the database and changed on a page.</summary>
 public static class SettingsModule
 {
-    /// <summary>Lets a group be stored; its values show in <see cref="IConfiguration"/>.</summary>
+    /// <summary>Registers a group that can be stored; its values appear in <see cref="IConfiguration"/>.</summary>
     public static IServiceCollection AddSetting(this IServiceCollection services, SettingGroup group) => services.AddSingleton(group);
 
-    /// <summary>The same where options read it: each look at <see cref="IOptions{TOptions}.Value"/> gives what is in force then.</summary>
+    /// <summary>Registers a group that is read through options. Each read of <see cref="IOptions{TOptions}.Value"/> gives the values in force at that
+    /// moment.</summary>
     public static IServiceCollection AddSetting<TOptions>(this IServiceCollection services, SettingGroup group)
         where TOptions : class => services.AddSetting(group).FollowSettings<TOptions>();
 
@@ -20,7 +21,7 @@ public static class SettingsModule
         where TOptions : class =>
         services.AddSingleton<IOptions<TOptions>, CurrentOptions<TOptions>>().AddSingleton<IAsyncStartupValidator, StartupValidator<TOptions>>();
 
-    /// <summary>Puts what is stored in force, at the start and in commands. Data without the table have none.</summary>
+    /// <summary>Applies the stored settings, at start-up and in commands. A database without the settings table has none.</summary>
     public static async Task RecallSettings(this IServiceProvider services, CancellationToken ct)
     {
         var database = services.GetRequiredService<MainDatabase>();
@@ -60,7 +61,7 @@ public static class SettingsModule
         public Task ValidateAsync(CancellationToken ct) => Task.FromResult(options.Value);
     }
 
-    // Bound anew after a stored change only: a file that somebody is editing must not reach a running program.
+    // Binds the options again only after a stored change: a file that somebody is editing must not affect a running program.
     private sealed class CurrentOptions<TOptions>(IOptionsFactory<TOptions> factory, StoredSettings stored) : IOptions<TOptions>
         where TOptions : class
     {

@@ -6,14 +6,14 @@ using Qingjian.Platform.Operations.Secrets;
 namespace Qingjian.Platform.Core.Settings;
 
 /// <summary>New values of a group. They replace all that was stored of it.</summary>
-/// <param name="Version">That the page showed.</param>
-/// <param name="Said">The new state in words, for the audit trail; no secrets.</param>
+/// <param name="Version">The version that the page showed.</param>
+/// <param name="Said">The new state in words, for the audit log; no secrets.</param>
 public sealed record SettingChange(long Version, string Said)
 {
     /// <summary>By key of the configuration.</summary>
     public Dictionary<string, string> Values { get; } = [];
 
-    /// <summary>The same for values that lie encrypted.</summary>
+    /// <summary>Values that are stored encrypted, by key of the configuration.</summary>
     public Dictionary<string, string> Secrets { get; } = [];
 }
 
@@ -30,7 +30,8 @@ public sealed class SettingsStore
     internal SettingsStore(PlatformDb db, MainDatabase database, StoredSettings stored, SecretBox box, ClusterNotifications news, LiveSignals live) =>
         (this.db, this.database, this.stored, this.box, this.news, this.live) = (db, database, stored, box, news, live);
 
-    /// <summary>Asks the database, so that a form never starts from what another program has just replaced. Read the options after it.</summary>
+    /// <summary>Reads the state from the database, so that a form never starts from values that another program has just replaced. Read the options after
+    /// calling this.</summary>
     public async Task<SettingState> StateOf(SettingGroup group, CancellationToken ct)
     {
         await Recall(database, stored, box, ct);
@@ -50,7 +51,7 @@ public sealed class SettingsStore
             _ => null,
         };
 
-    /// <summary>One audited act.</summary>
+    /// <summary>Stores a change as one audited action.</summary>
     public async Task<Refusal?> Save(SettingGroup group, SettingChange change, CancellationToken ct)
     {
         if (await Barred(group, change.Version, ct) is { } barred)
@@ -69,7 +70,7 @@ public sealed class SettingsStore
         return null;
     }
 
-    /// <summary>Puts what is stored in force in this program.</summary>
+    /// <summary>Loads the stored settings and applies them in this program.</summary>
     internal static async Task Recall(MainDatabase database, StoredSettings stored, SecretBox box, CancellationToken ct)
     {
         var rows = await database.Rows(
@@ -96,7 +97,7 @@ public sealed class SettingsStore
             foreach (var (key, secret) in Read(row.SealedSecrets is null ? "{}" : box.Open(row.SealedSecrets)))
                 values[key] = secret;
         }
-        // Its sealing key is gone, or a command runs without the master key. The other settings hold all the same.
+        // The sealing key is gone, or a command runs without the master key. The other settings still apply.
         catch (Exception fault) when (fault is CryptographicException or OptionsValidationException)
         {
             unreadable = true;

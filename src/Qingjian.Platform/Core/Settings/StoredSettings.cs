@@ -4,11 +4,11 @@ using Microsoft.Extensions.Configuration.EnvironmentVariables;
 
 namespace Qingjian.Platform.Core.Settings;
 
-/// <summary>The stored settings as a part of this program's configuration. A group that another source gives is left out whole, so that a list from a
-/// file is never mixed with a stored one.</summary>
+/// <summary>The stored settings as a part of this program's configuration. A group that another source sets is left out entirely, so that a list from a file is
+/// never mixed with a stored one.</summary>
 internal sealed class StoredSettings(IConfigurationRoot configuration, IEnumerable<SettingGroup> groups) : ConfigurationProvider, IConfigurationSource
 {
-    /// <summary>What programs tell each other after a change.</summary>
+    /// <summary>The topic on which programs notify each other after a change.</summary>
     public const string Topic = "settings";
 
     private readonly Lock gate = new();
@@ -23,10 +23,10 @@ internal sealed class StoredSettings(IConfigurationRoot configuration, IEnumerab
 
     public IConfigurationProvider Build(IConfigurationBuilder builder) => this;
 
-    // The configuration hands what the program sets to every source; here it would pass for stored.
+    // The configuration passes values set in code to every source. They are ignored here, because they would look like stored values.
     public override void Set(string key, string? value) { }
 
-    /// <summary>Puts rows in force. Of two readings that overtake each other the later version stays.</summary>
+    /// <summary>Applies the rows. If two reads overtake each other, the later version wins.</summary>
     public void Take(IEnumerable<Opened> rows)
     {
         lock (gate)

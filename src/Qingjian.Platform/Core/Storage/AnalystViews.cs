@@ -2,10 +2,9 @@ using System.Data.Common;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>
-/// The read-only views of PostgreSQL's schema <c>analytics</c>, which each module embeds as <c>Views.sql</c>. A view forbids changing the columns under it,
-/// so they are no migrations: they go before each one, and come back after the last. The schema stays, and with it what was granted on it.
-/// </summary>
+/// <summary>The read-only views of PostgreSQL's schema <c>analytics</c>, which each module embeds as <c>Views.sql</c>. A view prevents changes to its columns,
+/// so the views are not migrations: they are dropped before each migration and recreated after the last. The schema stays, and so do the grants on
+/// it.</summary>
 internal sealed class AnalystViews(DbConnection connection, IEnumerable<MigrationSource> sources)
 {
     private const string DropAll = """
@@ -19,7 +18,7 @@ internal sealed class AnalystViews(DbConnection connection, IEnumerable<Migratio
 
     public Task Drop(CancellationToken ct) => Ask(DropAll, ct);
 
-    /// <summary>Makes them where they are missing or were made from other texts; an ordinary start touches none, and so waits for no reader.</summary>
+    /// <summary>Creates the views if they are missing or their SQL has changed. An ordinary start touches no view, and so waits for no reader.</summary>
     public async Task Renew(CancellationToken ct)
     {
         var views = string.Join('\n', sources.Select(TextOf));

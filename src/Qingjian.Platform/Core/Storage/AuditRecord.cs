@@ -7,35 +7,36 @@ namespace Qingjian.Platform.Core.Storage;
 /// <param name="Kind">Dotted verb, e.g. <c>case.decide</c>.</param>
 /// <param name="ObjectType">Kind of the object, e.g. <c>case</c>.</param>
 /// <param name="ObjectId">Id of the object.</param>
-/// <param name="Title">Chinese line for the trail; no personal data beyond the object's own name.</param>
+/// <param name="Title">Chinese text for the audit log; no personal data beyond the object's own name.</param>
 public sealed record AuditRecord(string Kind, string ObjectType, string ObjectId, string Title)
 {
     /// <summary>Reason given by the person, where one is asked for.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>Where its object lies, for an act that has no row of the object at hand; it decides who sees the entries.</summary>
+    /// <summary>The area of the object, for an action that has not loaded the object's row; it decides who sees the entries.</summary>
     internal (string Division, string? EnterpriseId)? Area { get; init; }
 
-    /// <summary>Among several acts of one commit: the rows that this one changes, where they are not its object and what hangs on it.</summary>
+    /// <summary>With several audit records in one commit: the rows that this record's action changes, where they are not its object and that object's dependent
+    /// rows.</summary>
     public IReadOnlyList<object>? Rows { get; init; }
 
     internal List<object> Events { get; } = [];
     internal List<EvidenceItem> Evidence { get; } = [];
 
-    /// <summary>Stored files that are handed in, each with the id of the thing that takes it.</summary>
+    /// <summary>Stored files that are attached, each with the id of the entity that receives it.</summary>
     internal List<(string To, string Id)> Files { get; } = [];
 
-    /// <summary>Tells a fact to whoever listens, after the commit. See <see cref="Events"/>.</summary>
+    /// <summary>Publishes an event to its handlers after the commit. See <see cref="Events"/>.</summary>
     public AuditRecord Publish(object message)
     {
         Events.Add(message);
         return this;
     }
 
-    /// <summary>Tells a fact no sooner than at an instant; it is stored with the commit all the same.</summary>
+    /// <summary>Publishes an event no sooner than the given instant; it is still stored with the commit.</summary>
     public AuditRecord Publish(object message, DateTimeOffset notBefore) => Publish(new Events.HeldFact(message, notBefore));
 
-    /// <summary>Takes over what another act brings to the commit; its entries keep their own object.</summary>
+    /// <summary>Merges in what another audit record adds to the commit; its entries keep their own object.</summary>
     internal void Merge(AuditRecord other)
     {
         Events.AddRange(other.Events);
@@ -45,8 +46,8 @@ public sealed record AuditRecord(string Kind, string ObjectType, string ObjectId
         );
     }
 
-    /// <summary>Enters a stored file into the evidence log. The digest goes in as it is, without a salt: it is also the file's name,
-    /// so that the offline verifier can hold the file against the log.</summary>
+    /// <summary>Enters a stored file into the evidence log. The digest is entered without a salt: it is also the file's name, so that the offline verifier can
+    /// compare the file with the log.</summary>
     /// <param name="type">One of <see cref="EntryTypes"/>.</param>
     /// <param name="sha256">Lower-case hexadecimal SHA-256 of the content; for a batch the root of its row hashes.</param>
     /// <param name="size">Size of the content in bytes; for a batch the number of its rows.</param>
@@ -61,7 +62,7 @@ public sealed record AuditRecord(string Kind, string ObjectType, string ObjectId
         return this;
     }
 
-    /// <summary>Enters a stored file that is handed in to the object. Where that is under a <see cref="CaseSeal"/>, the file comes under it too.</summary>
+    /// <summary>Enters a stored file that is attached to the object. If the object is under a <see cref="CaseSeal"/>, the file is sealed too.</summary>
     public AuditRecord AttachFile(string fileId, string sha256, long size)
     {
         Files.Add((ObjectId, fileId));
@@ -81,8 +82,8 @@ public sealed record AuditRecord(string Kind, string ObjectType, string ObjectId
         return this;
     }
 
-    /// <summary>Enters a step whose content is a record: kept as JSON beside the entry, digested with a salt, so that equal records do
-    /// not show as equal and the log tells nothing of an erased one.</summary>
+    /// <summary>Enters a step whose content is a record. The record is stored as JSON beside the entry and digested with a salt, so that equal records do not
+    /// look equal and the log reveals nothing about an erased record.</summary>
     /// <exception cref="ArgumentException">No such type.</exception>
     public AuditRecord AddEvidence(string type, object content)
     {
@@ -93,16 +94,16 @@ public sealed record AuditRecord(string Kind, string ObjectType, string ObjectId
     }
 }
 
-/// <summary>One line for the evidence log. Without an object of its own it belongs to that of the act.</summary>
+/// <summary>One entry for the evidence log. Without an object of its own it belongs to the object of the audit record.</summary>
 internal sealed record EvidenceItem(string Type, string Sha256, long Size, string Salt, string? Content, string? ObjectType, string? ObjectId)
 {
     public string? Sm3 { get; init; }
     public string? FileId { get; init; }
 
-    /// <summary>Where its object lies, if not where that of the act does.</summary>
+    /// <summary>The area of the entry's object, if it differs from that of the audit record's object.</summary>
     public (string Division, string? EnterpriseId)? Area { get; init; }
 
-    /// <summary>A record kept as JSON beside its entry, digested behind a salt.</summary>
+    /// <summary>A record stored as JSON beside its entry and digested with a salt.</summary>
     public static EvidenceItem Of(string type, object content)
     {
         var text = JsonSerializer.Serialize(content, content.GetType(), StoredJson.Options);

@@ -5,10 +5,9 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>
-/// One thing of a sealed case: the case, a side track, a visit, a file. In every room, the queries of an official who is none of its readers find
-/// nothing that names it: no row with a required <c>CaseId</c>, none that names it by a property marked <see cref="UnderSealAttribute"/>.
-/// </summary>
+/// <summary>One entity of a sealed case: the case, a sub-procedure, a visit, a file. In every module, the queries of an official who is not among its readers
+/// find nothing that refers to it: no row with a required <c>CaseId</c>, and none that refers to it by a property marked
+/// <see cref="UnderSealAttribute"/>.</summary>
 public sealed class CaseSeal
 {
     private const string NamesCase = nameof(CaseId);
@@ -18,19 +17,19 @@ public sealed class CaseSeal
     /// <summary>The case.</summary>
     public required string CaseId { get; init; }
 
-    /// <summary>The thing.</summary>
+    /// <summary>Id of the entity.</summary>
     public required string ObjectId { get; init; }
 
     /// <summary>Ids of the persons who see it, as <see cref="NameList.Of"/> writes them.</summary>
     public required string Readers { get; set; }
 
-    /// <summary>The property by which rows of a kind name something that may be sealed; null where they name nothing.</summary>
+    /// <summary>The property by which rows of a type refer to something that may be sealed; null if they have none.</summary>
     internal static string? KeyOf(IReadOnlyEntityType type) =>
         type.ClrType == typeof(CaseSeal)
             ? null
             : type.ClrType.GetProperties().FirstOrDefault(each => each.IsDefined(typeof(UnderSealAttribute)))?.Name ?? (IsOfCase(type) ? NamesCase : null);
 
-    /// <summary>Seals for what the pending change brings to something sealed, and for what it brings to that in turn.</summary>
+    /// <summary>Builds seals for whatever the pending change attaches to a sealed entity, and in turn for whatever it attaches to those.</summary>
     internal static async Task<IReadOnlyList<CaseSeal>> Spread(ModuleDb db, IReadOnlyList<AuditRecord> audits, CancellationToken ct)
     {
         var brought = (
@@ -63,7 +62,7 @@ public sealed class CaseSeal
         return seals[stored..];
     }
 
-    // The properties by which a row names what it is sealed with.
+    // The properties by which a row refers to the entities whose seal it inherits.
     private static string[] LinksOf(IReadOnlyEntityType type) =>
         Links.GetOrAdd(
             type.ClrType,
@@ -83,10 +82,8 @@ public sealed class CaseSeal
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class UnderSealAttribute : Attribute;
 
-/// <summary>
-/// Where the id in this property is that of something under a <see cref="CaseSeal"/>, the commit that sets it seals the row's own id and its
-/// <see cref="IHoldsFiles"/> too. A required <c>CaseId</c> does so by itself.
-/// </summary>
+/// <summary>If the id in this property belongs to something under a <see cref="CaseSeal"/>, the commit that sets it also seals the row's own id and its
+/// <see cref="IHoldsFiles"/>. A required <c>CaseId</c> has this effect without the attribute.</summary>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class SealedWithAttribute : Attribute;
 

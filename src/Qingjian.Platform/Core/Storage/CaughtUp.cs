@@ -3,9 +3,9 @@ namespace Qingjian.Platform.Core.Storage;
 /// <summary>Notes in the store for which build and which law its rows were last brought up to date, so that a start does that work once.</summary>
 public sealed class CaughtUp(MainDatabase database, IEnumerable<MigrationSource> modules, TimeProvider clock)
 {
-    /// <summary>Does the work unless it has come to its end for this build and this law.</summary>
+    /// <summary>Runs the work unless it has already completed for this build and this law.</summary>
     /// <param name="law">Changes whenever the law in force does.</param>
-    /// <param name="work">May be cut off, and may be done twice.</param>
+    /// <param name="work">May be interrupted, and may run twice.</param>
     /// <param name="ct">Cancels.</param>
     public async Task Once(string law, Func<Task> work, CancellationToken ct)
     {
@@ -23,14 +23,14 @@ public sealed class CaughtUp(MainDatabase database, IEnumerable<MigrationSource>
         );
     }
 
-    /// <summary>Has the next start do the work again: before migrations, and after a restore.</summary>
+    /// <summary>Makes the next start run the work again. Called before migrations and after a restore.</summary>
     public async Task Forget(CancellationToken ct)
     {
         if (await database.HasTable("platform_caught_up", ct))
             await database.Execute("DELETE FROM platform_caught_up", ct);
     }
 
-    /// <summary>When the work last came to its end; null when it is still to be done.</summary>
+    /// <summary>When the work last completed; null while it is still to be done.</summary>
     internal async Task<DateTimeOffset?> EndedAt(CancellationToken ct) =>
         await database.Rows("SELECT ended_at FROM platform_caught_up", row => row.Instant(0), ct) is [var at] ? at : null;
 }

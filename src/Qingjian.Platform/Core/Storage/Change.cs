@@ -4,26 +4,27 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>What commits touched, as the rows stood before and after. Live signals find their readers by it; it never leaves the installation.</summary>
+/// <summary>Records what commits touched, from the rows before and after. Live signals use it to find their readers; it never leaves the
+/// installation.</summary>
 internal sealed class Change
 {
-    // More would not fit into the news between processes.
+    // More ids would not fit into a notification between processes.
     private const int MaxIds = 150;
     private const int IdLength = 32;
 
     /// <summary>Division codes; an empty one stands for the whole installation.</summary>
     public HashSet<string> Areas { get; init; } = [];
 
-    /// <summary>The ids of the rows, and all that they name: things, firms, people and guests.</summary>
+    /// <summary>The ids of the rows and of all that they refer to: entities, firms, people and guests.</summary>
     public HashSet<string> Ids { get; init; } = [];
 
-    /// <summary>Whose inbox held or holds one of the things.</summary>
+    /// <summary>The addressees whose inbox contained or contains one of the entities.</summary>
     public HashSet<Addressee> Turns { get; init; } = [];
 
-    /// <summary>A thing was deleted or left its firm, so the stored rows no longer say which pages show it.</summary>
+    /// <summary>An entity was deleted or left its firm, so the stored rows no longer say which pages show it.</summary>
     public bool Removes { get; set; }
 
-    /// <summary>Whether it says where it happened, and was small enough to be noted whole.</summary>
+    /// <summary>Whether the change names its areas and was small enough to be recorded completely.</summary>
     internal bool IsKnown => Areas.Count > 0 && Ids.Count <= MaxIds;
 
     /// <summary>Notes a commit that is about to be saved.</summary>
@@ -34,7 +35,7 @@ internal sealed class Change
             Add(entry);
         if (Ids.Count > MaxIds)
             return;
-        // An act may change only what hangs on its thing.
+        // An action may have changed only the dependent rows of its entity.
         foreach (var entry in db.ChangeTracker.Entries<IStateful>().Where(each => each.State == EntityState.Unchanged && Ids.Contains(each.Entity.Id)))
             Add(entry);
         foreach (var inboxEntry in entries)
@@ -66,7 +67,7 @@ internal sealed class Change
 
     private static bool LooksLikeId(string value) => value.Length == IdLength && value.All(char.IsAsciiHexDigitLower);
 
-    /// <summary>The conditions of a turn that say to whom it is shown.</summary>
+    /// <summary>The conditions of an inbox entry that decide to whom it is shown.</summary>
     internal sealed record Addressee(string Division, string? EnterpriseId, Permission? Duty, string People, string Roles, string? OrganisationId)
     {
         public bool Fits(Caller post) =>

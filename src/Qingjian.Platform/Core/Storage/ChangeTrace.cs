@@ -4,7 +4,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>What one commit of an import wrote. It is stored in the same transaction, and shrinks as its rows are taken back.</summary>
+/// <summary>What one commit of an import wrote. It is stored in the same transaction, and shrinks as its rows are undone.</summary>
 public sealed class ChangeTrace : IVersioned
 {
     /// <summary>Order of writing.</summary>
@@ -19,10 +19,10 @@ public sealed class ChangeTrace : IVersioned
     /// <summary>Position of the last step before the commit; null in traces of earlier versions.</summary>
     public long? LastStep { get; init; }
 
-    /// <summary>The same of the audit trail.</summary>
+    /// <summary>Position of the last audit record before the commit; null in traces of earlier versions.</summary>
     public long? LastAudit { get; init; }
 
-    /// <summary>Kinds of its own acts and steps, with blanks between.</summary>
+    /// <summary>Kinds of the commit's own audit records and history entries, separated by spaces.</summary>
     public string Kinds { get; init; } = "";
 
     /// <summary>How many rows there are.</summary>
@@ -32,10 +32,10 @@ public sealed class ChangeTrace : IVersioned
     [Encrypted("导入前的原值")]
     public required IReadOnlyList<TracedFileRow> Rows { get; set; }
 
-    /// <summary>Above 1 once somebody has tried to take it back.</summary>
+    /// <summary>Above 1 once somebody has tried to undo the commit.</summary>
     public long Version { get; set; }
 
-    /// <summary>Puts the changes of one row of the file together. A record that hangs on another one of the same commit goes with that.</summary>
+    /// <summary>Groups the changes by row of the file. A record that depends on another record of the same commit is grouped with that record.</summary>
     /// <param name="changes">Each with its record, and the row that it came from where that is known.</param>
     public static List<TracedFileRow> Group(IReadOnlyList<(EntityEntry Entry, TracedChange Change, FileRowName? From)> changes)
     {
@@ -48,7 +48,7 @@ public sealed class ChangeTrace : IVersioned
                 .Select(same =>
                 {
                     var from = same.Key as FileRowName;
-                    // A thing that the row made names itself, so the trace need not keep words of the file.
+                    // An entity that the row created has its own name, so the trace need not store text from the file.
                     var made = same.Any(each => each is { Change.Way: TraceWay.Added, Entry.Entity: Workflows.IStateful });
                     return (Order: from?.Order ?? 0, Row: new TracedFileRow(from?.Place, made ? null : from?.Label, [.. same.Select(each => each.Change)]));
                 })
@@ -73,11 +73,11 @@ public sealed class ChangeTrace : IVersioned
 /// <summary>A row of an imported file.</summary>
 /// <param name="Order">Its place among the rows of its commit.</param>
 /// <param name="Place">E.g. 第3行.</param>
-/// <param name="Label">A few of its cells, by which a person knows it.</param>
+/// <param name="Label">A few of the row's cells, by which a person recognises it.</param>
 public sealed record FileRowName(int Order, string Place, string Label);
 
-/// <summary>All that one row of a file wrote. It is taken back whole, or stays whole.</summary>
-/// <param name="Place">E.g. 第3行; null where the rows make one thing together.</param>
+/// <summary>All that one row of a file wrote. It is undone completely or not at all.</summary>
+/// <param name="Place">E.g. 第3行; null where the rows together make one entity.</param>
 /// <param name="Label">A few of its cells.</param>
 /// <param name="Changes">The records.</param>
 public sealed record TracedFileRow(string? Place, string? Label, IReadOnlyList<TracedChange> Changes);
@@ -95,12 +95,12 @@ public enum TraceWay
     Removed,
 }
 
-/// <summary>One record as a commit left it. Values are written as they lie in their columns, before encryption.</summary>
+/// <summary>One record as a commit left it. Values are written in their column form, before encryption.</summary>
 /// <param name="Table">Its table.</param>
 /// <param name="Key">Its primary key.</param>
 /// <param name="Way">What was done.</param>
 /// <param name="Version">Its version afterwards, where it has one.</param>
-/// <param name="Digest">Of all its columns afterwards.</param>
+/// <param name="Digest">Digest of all its columns afterwards.</param>
 /// <param name="Written">Digest of the changed columns afterwards.</param>
 /// <param name="Before">By column: the former values of the changed columns, or of all where it was removed.</param>
 public sealed record TracedChange(
@@ -137,11 +137,12 @@ public sealed record TracedChange(
         );
     }
 
-    /// <summary>Whether the record still is as the commit left it. One that a later import changed, and that was restored, is.</summary>
+    /// <summary>Whether the record is still as the commit left it. A record that a later import changed, and that was then restored, counts as
+    /// unchanged.</summary>
     internal bool IsStill(EntityEntry entry) =>
         (Version is not null && Version == (entry.Entity as IVersioned)?.Version) || Digest == DigestOf(entry.CurrentValues, null);
 
-    /// <summary>The same of the columns that the commit changed.</summary>
+    /// <summary>Whether the columns that the commit changed still have the values that it wrote.</summary>
     internal bool IsStillWritten(EntityEntry entry) => Way == TraceWay.Added || Written == DigestOf(entry.CurrentValues, Before);
 
     internal object?[] KeyIn(IEntityType type) => [.. type.FindPrimaryKey()!.Properties.Zip(Key, Value)];
@@ -153,7 +154,7 @@ public sealed record TracedChange(
                 entry.Property(column).CurrentValue = Value(column, text);
     }
 
-    // Each commit sets these by itself.
+    // Every commit sets these columns automatically.
     private static bool IsStamp(IProperty column) =>
         column.Name == nameof(IVersioned.Version)
         || (column.Name == nameof(ISequenced.Position) && column.DeclaringType.ClrType.IsAssignableTo(typeof(ISequenced)))

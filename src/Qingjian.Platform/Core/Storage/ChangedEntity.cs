@@ -2,16 +2,16 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>A thing with a life that a <see cref="Change"/> names, as it is stored now.</summary>
-/// <param name="IsSecret">It is under a seal, or would give a planned visit away.</param>
+/// <summary>An entity with a state machine that a <see cref="Change"/> refers to, as it is stored now.</summary>
+/// <param name="IsSecret">The entity is under a seal, or would reveal a planned visit.</param>
 /// <param name="Handlers">Ids of the people who have acted on it.</param>
 internal sealed record ChangedEntity(string Id, string Type, string Division, string? EnterpriseId, bool IsSecret, IReadOnlyList<string> Handlers)
 {
-    /// <summary>Those of some ids that are under a seal or would give a planned visit away.</summary>
+    /// <summary>Those of the given ids that are under a seal or would reveal a planned visit.</summary>
     public static IQueryable<string> Secret(ModuleDb db, List<string> ids) =>
         db.CaseSeals.Select(seal => seal.ObjectId).Concat(db.ComingVisits.Select(visit => visit.ObjectId)).Where(id => ids.Contains(id));
 
-    /// <summary>Those of some ids that are such things. Ask as the system.</summary>
+    /// <summary>Finds the entities with a state machine among the given ids. Call it as the system user.</summary>
     public static async Task<List<ChangedEntity>> Among(ModuleDb db, List<string> ids, CancellationToken ct)
     {
         var entities = await db.Set<TurnRow>()

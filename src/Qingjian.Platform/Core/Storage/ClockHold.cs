@@ -1,13 +1,13 @@
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>Whether this program may act on its clock. It compares the clock with the last trusted time plus what a monotonic timer has counted since, so a
-/// jump counts from the instant at which it happens. While it is held, jobs, deletions, numbers and the steps of people wait.</summary>
+/// <summary>Decides whether this program may act on its clock. It compares the clock with the last trusted time plus what a monotonic timer has counted since,
+/// so a jump counts from the instant at which it happens. While the clock is held, jobs, deletions, numbering and the steps of people wait.</summary>
 public sealed class ClockHold(TimeProvider clock)
 {
-    /// <summary>A machine may be off or asleep for so long, from the eve of the Spring Festival to the Lantern Festival.</summary>
+    /// <summary>A machine may be off or asleep for this long, from the eve of the Spring Festival to the Lantern Festival.</summary>
     public static readonly TimeSpan MaxAhead = TimeSpan.FromDays(16);
 
-    /// <summary>No pause explains a step back; up to this it is a correction.</summary>
+    /// <summary>No pause explains a step back, but a step up to this size counts as a clock correction.</summary>
     public static readonly TimeSpan MaxBack = TimeSpan.FromHours(1);
 
     private static readonly AsyncLocal<ClockHold?> Watching = new();
@@ -24,7 +24,7 @@ public sealed class ClockHold(TimeProvider clock)
     internal bool HasBegun => trusted is not null;
 
     /// <summary>Refuses the request while the clock is held.</summary>
-    /// <exception cref="ClockHeldException">It is held.</exception>
+    /// <exception cref="ClockHeldException">The clock is held.</exception>
     public void Demand()
     {
         if (IsHeld)
@@ -59,7 +59,7 @@ public sealed class ClockHold(TimeProvider clock)
 }
 
 /// <summary>A difference between the clock and the stored time that a holiday cannot explain.</summary>
-/// <param name="Expected">The earliest that it can be by the stored time.</param>
+/// <param name="Expected">The earliest possible time according to the stored time.</param>
 /// <param name="Shown">What the clock shows.</param>
 public sealed record ClockJump(DateTimeOffset Expected, DateTimeOffset Shown);
 

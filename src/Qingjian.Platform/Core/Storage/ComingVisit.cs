@@ -1,9 +1,8 @@
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>
-/// A planned visit whose officers have not arrived, or a thing that would give it away. It is a view of the tasks, so nothing has to keep it true. Whoever
-/// is neither among its readers nor a head in its area finds no row that names it by a property marked <see cref="NamesVisitAttribute"/>.
-/// </summary>
+/// <summary>A planned visit whose officers have not arrived, or an entity that would reveal it. It is a view over the tasks, so nothing has to keep it up to
+/// date. Whoever is neither among its readers nor a head in its area finds no row that refers to it by a property marked
+/// <see cref="NamesVisitAttribute"/>.</summary>
 public sealed class ComingVisit
 {
     /// <summary>The task, a task that is done on the same visit, or the joint session that decided on it.</summary>
@@ -15,13 +14,13 @@ public sealed class ComingVisit
     /// <summary>Where the officers go.</summary>
     public required string Division { get; init; }
 
-    /// <summary>Ids of its crew, of those who come along, and of who asked for it and weighed it, each between bars.</summary>
+    /// <summary>Ids of the visit's crew, of those who come along, and of those who requested and assessed it, each between vertical bars.</summary>
     public required string Readers { get; init; }
 
     /// <summary>Roles to which the bureau has given its present step, in lower case and each between quotes.</summary>
     public required string Roles { get; init; }
 
-    /// <summary>1 while it waits for whoever triages, else 0.</summary>
+    /// <summary>1 while the task waits for triage, otherwise 0.</summary>
     public int Untriaged { get; init; }
 }
 
@@ -29,9 +28,9 @@ public sealed class ComingVisit
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class NamesVisitAttribute : Attribute;
 
-/// <summary>A row that tells of a task to whoever reads it whole. Where that task is a <see cref="ComingVisit"/>, the look is recorded.</summary>
+/// <summary>A row that reveals a task to whoever reads the whole row. If that task is a <see cref="ComingVisit"/>, the read is recorded.</summary>
 public interface ITellsOfTask
 {
-    /// <summary>Id of the task; null where this row tells of none.</summary>
+    /// <summary>Id of the task; null if this row reveals none.</summary>
     string? TaskTold();
 }

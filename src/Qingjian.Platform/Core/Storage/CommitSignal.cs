@@ -3,11 +3,11 @@ using Microsoft.EntityFrameworkCore.Diagnostics;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>Rings when a transaction on the house was committed, so that whoever tells its facts or takes its entries into the log looks at once
-/// and need not look all the time.</summary>
+/// <summary>Signals that a transaction on the main database was committed, so that the services that deliver its events or append its entries to the evidence
+/// log react at once and need not poll constantly.</summary>
 internal sealed class CommitSignal : DbTransactionInterceptor
 {
-    /// <summary>For the teller of facts.</summary>
+    /// <summary>Wakes the service that delivers events.</summary>
     public WakeSignal Facts { get; } = new();
 
     /// <summary>For the writer of the evidence log.</summary>
@@ -16,7 +16,7 @@ internal sealed class CommitSignal : DbTransactionInterceptor
     /// <summary>For the sender of outside messages.</summary>
     public WakeSignal Messages { get; } = new();
 
-    /// <summary>After each commit of this program.</summary>
+    /// <summary>Raised after each commit of this program.</summary>
     public event Action? Own;
 
     public override void TransactionCommitted(DbTransaction transaction, TransactionEndEventData eventData) => RingOwn();
@@ -41,14 +41,14 @@ internal sealed class CommitSignal : DbTransactionInterceptor
     }
 }
 
-/// <summary>A bell with one listener. Rung while nobody listens, it is heard by the next wait; rung many times, once.</summary>
+/// <summary>A signal with one waiter. If raised while nobody waits, it ends the next wait; if raised many times, it counts once.</summary>
 internal sealed class WakeSignal
 {
     private TaskCompletionSource next = New();
 
     public void Ring() => Volatile.Read(ref next).TrySetResult();
 
-    /// <summary>Waits for a ring, at most as long as given. What was committed before the end of the wait is to be looked for after it.</summary>
+    /// <summary>Waits for a ring or until the timeout. After the wait the caller must look for everything that was committed before it ended.</summary>
     public async Task Wait(TimeSpan longest, CancellationToken ct)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(ct);

@@ -7,7 +7,7 @@ public sealed class DataFolderException(string sentence, Exception? reason = nul
     public bool Held => (InnerException?.HResult & 0xFFFF) == DataFolder.WouldBlock;
 }
 
-/// <summary>Makes the data folder and holds it for one program: a second one would give the same numbers again.</summary>
+/// <summary>Creates the data folder and locks it for one program, because a second program would issue the same numbers again.</summary>
 internal sealed class DataFolder : IDisposable
 {
     public const int WouldBlock = 11;
@@ -31,7 +31,7 @@ internal sealed class DataFolder : IDisposable
         }
     }
 
-    /// <summary>Takes the folder for this program until it is disposed of; the system lets go of it when the program dies.</summary>
+    /// <summary>Locks the folder for this program until the result is disposed of. The operating system releases the lock when the program dies.</summary>
     /// <exception cref="DataFolderException">Another program holds it, or it cannot be written.</exception>
     public static DataFolder Hold(string folder)
     {
@@ -41,7 +41,7 @@ internal sealed class DataFolder : IDisposable
             if (File.Exists(Path.Combine(folder, MainDatabase.Restoring)))
                 throw new DataFolderException($"数据目录 {folder} 里的恢复没有做完。请清空这个目录，再恢复一次。");
             held = new FileStream(Path.Combine(folder, "in-use"), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 0);
-            // Who holds it; and proof that the folder takes a write.
+            // The process id records who holds the lock, and writing it proves that the folder is writable.
             held.Write(Encoding.ASCII.GetBytes($"{Environment.ProcessId, -20}\n"));
             return new DataFolder(held);
         }

@@ -7,21 +7,21 @@ namespace Qingjian.Platform.Core.Storage;
 /// <param name="folder">The data folder.</param>
 public sealed class DatabaseDamage(string folder)
 {
-    /// <summary>Name of that file. It holds what the database said.</summary>
+    /// <summary>Name of the mark file. It contains the database's error message.</summary>
     public const string Mark = "damaged";
 
     private const int Corrupt = 11,
         NotADatabase = 26;
     private readonly TaskCompletionSource found = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>What is answered to every request from then on.</summary>
+    /// <summary>The answer to every request once damage is found.</summary>
     public static Refusal Refusal { get; } =
         Refusal.Of("database-damaged", "数据库已损坏，系统已停止办理和接收数据。请立即通知系统管理员从备份恢复，不要删除原来的数据。");
 
     /// <summary>Completes when this program learns of damage.</summary>
     public Task Found => found.Task;
 
-    /// <summary>True from then on.</summary>
+    /// <summary>True once damage is found.</summary>
     public bool IsFound => Found.IsCompleted;
 
     /// <summary>What SQLite finds wrong when it reads a whole file; null for nothing.</summary>
@@ -63,7 +63,7 @@ public sealed class DatabaseDamage(string folder)
         }
         catch (SqliteException)
         {
-            // A file that is locked or may not be read is not damaged, and whoever opens it next says so.
+            // A file that is locked or unreadable is not damaged. The code that opens it next reports the error.
         }
         return IsFound;
     }
@@ -78,7 +78,7 @@ public sealed class DatabaseDamage(string folder)
         return IsDamage(fault) && File.Exists(Path.Combine(folder, Mark));
     }
 
-    /// <summary>Is told of every failed query and commit of the modules.</summary>
+    /// <summary>Called for every failed query and commit of the modules.</summary>
     internal void Notice(Exception fault)
     {
         if (IsDamage(fault))
@@ -101,7 +101,7 @@ public sealed class DatabaseDamage(string folder)
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
-            // A failing disk may not take the mark. This program stops all the same.
+            // A failing disk may not store the mark. This program stops anyway.
         }
     }
 }

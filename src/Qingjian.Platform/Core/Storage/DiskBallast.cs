@@ -2,8 +2,8 @@ using Microsoft.Extensions.Hosting;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>Holds some room on the disk of the data folder, and gives it up when the disk is full although the reserve was heeded: something else has filled
-/// it. The file has no name, so no backup meets it, and the room is free again when the program ends.</summary>
+/// <summary>Occupies some space on the disk of the data folder, and releases it when something else has filled the disk despite the reserve. The file has no
+/// name, so no backup includes it, and the space is free again when the program ends.</summary>
 internal sealed class DiskBallast(MainDatabase database, ILogger<DiskBallast> log) : BackgroundService
 {
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(1);

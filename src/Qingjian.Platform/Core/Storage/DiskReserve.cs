@@ -3,10 +3,10 @@ namespace Qingjian.Platform.Core.Storage;
 /// <summary>A write was not begun because it would take from the reserve of the disk. It counts as a full disk.</summary>
 public sealed class DiskReserveException() : IOException("磁盘只剩保留空间，它留给登录和报警使用。请腾出空间或者扩容。", hresult: 28);
 
-/// <summary>Room on a disk that uploads, exports and backups leave free, so that people still sign in, work and are told when it runs out.</summary>
+/// <summary>Space on a disk that uploads, exports and backups leave free, so that people can still sign in, work and be notified when space runs out.</summary>
 public static class DiskReserve
 {
-    /// <summary>Uploads of strangers stop while so many times the reserve is still free.</summary>
+    /// <summary>Uploads from strangers stop when only this multiple of the reserve is free.</summary>
     public const int TimesForStrangers = 2;
 
     private const long Usual = 2L << 30,
@@ -23,22 +23,22 @@ public static class DiskReserve
             ? bytes
             : Math.Min(Usual, disk.TotalSize / ShareOfSmallDisk);
 
-    /// <summary>Whether so many bytes can be written in a folder above the reserve.</summary>
-    /// <param name="folder">It exists.</param>
+    /// <summary>Whether the given number of bytes can be written in a folder without using the reserve.</summary>
+    /// <param name="folder">An existing folder.</param>
     /// <param name="bytes">To be written.</param>
     /// <param name="reserves">How many times the reserve has to stay free.</param>
     public static bool HasRoom(string folder, long bytes, int reserves = 1) =>
         new DriveInfo(Path.GetFullPath(folder)) is var disk && disk.AvailableFreeSpace - bytes >= reserves * Of(disk);
 
-    /// <exception cref="DiskReserveException">So many bytes would take from the reserve.</exception>
+    /// <exception cref="DiskReserveException">Writing this many bytes would use the reserve.</exception>
     public static void Demand(string folder, long bytes)
     {
         if (!HasRoom(folder, bytes))
             throw new DiskReserveException();
     }
 
-    /// <summary>Packets of loggers may take from the reserve, but not its last part: the loggers keep what is not answered.</summary>
-    /// <exception cref="DiskReserveException">Only that is left.</exception>
+    /// <summary>Packets of loggers may use the reserve, but not its last part. The loggers keep the packets that are not acknowledged.</summary>
+    /// <exception cref="DiskReserveException">Only the last part of the reserve is left.</exception>
     public static void DemandForPackets(string folder)
     {
         if (new DriveInfo(Path.GetFullPath(folder)) is var disk && disk.AvailableFreeSpace < 2 * BallastOf(disk))
@@ -49,7 +49,7 @@ public static class DiskReserve
 
     internal static void Choose(string folder, long megabytes) => chosen = (Path.GetFullPath(folder), megabytes << 20);
 
-    /// <summary>Looks at the disk now and then while a file of unknown length is written.</summary>
+    /// <summary>Checks the disk at intervals while a file of unknown length is written.</summary>
     internal sealed class Watch(string folder)
     {
         private const int Every = 1 << 20;

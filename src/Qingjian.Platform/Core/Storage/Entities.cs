@@ -7,7 +7,7 @@ public interface IDivisionScoped
     string Division { get; }
 }
 
-/// <summary>A row of the whole house, such as a rule: it has no area, and whoever holds the duty sees it.</summary>
+/// <summary>An installation-wide row, such as a rule: it has no area, and every holder of the permission sees it.</summary>
 public interface IInstallationWide : IDivisionScoped
 {
     string IDivisionScoped.Division => "";
@@ -20,14 +20,14 @@ public interface IOfEnterprise
     string? EnterpriseId { get; }
 }
 
-/// <summary>A row that two people may edit: the second writer is told, nothing is overwritten.</summary>
+/// <summary>A row that two people may edit at once: the second writer gets a conflict, and nothing is overwritten.</summary>
 public interface IVersioned
 {
     /// <summary>Counts writes from 1. A request sends the version it was shown.</summary>
     long Version { get; set; }
 }
 
-/// <summary>A row of which it matters which came last, also after the clock was set back. Its table needs an index on <c>position</c>.</summary>
+/// <summary>A row whose order of writing matters, even after the clock was set back. Its table needs an index on <c>position</c>.</summary>
 public interface ISequenced
 {
     /// <summary>The position of a row that waits for its commit, which sorts it after all stored ones.</summary>

@@ -3,21 +3,21 @@ using Qingjian.Platform.Core.Events;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>A row whose earlier states are kept, so that its file can be read as it stood at any moment (<see cref="ModuleDb.AsOf"/>).
-/// Its type bears a <see cref="StoredNameAttribute"/>.</summary>
+/// <summary>A row whose earlier states are stored, so that its file can be read as it was at any moment (<see cref="ModuleDb.AsOf"/>). Its type must have a
+/// <see cref="StoredNameAttribute"/>.</summary>
 public interface IKeepsHistory
 {
     /// <summary>Random id.</summary>
     string Id { get; }
 
-    /// <summary>The file it lies in, by which former states are found: the enterprise of an outlet, the outlet of a limit.</summary>
+    /// <summary>The file to which the row belongs, by which former states are found: the enterprise of an outlet, the outlet of a limit.</summary>
     string FileId { get; }
 
-    /// <summary>Since when the house has known the present state; the beginning of time for what was stored before states were kept.</summary>
+    /// <summary>Since when the installation has known the present state; the earliest possible time for rows from before past states were stored.</summary>
     DateTimeOffset Since { get; set; }
 }
 
-/// <summary>How a row stood until somebody changed or removed it.</summary>
+/// <summary>The state of a row until somebody changed or removed it.</summary>
 internal sealed class FormerRow
 {
     public required string Id { get; init; }
@@ -28,13 +28,13 @@ internal sealed class FormerRow
     public required string FileId { get; init; }
     public DateTimeOffset Since { get; init; }
 
-    /// <summary>From this moment on it stood otherwise.</summary>
+    /// <summary>The moment at which this state ended.</summary>
     public DateTimeOffset Until { get; init; }
 
     /// <summary>The row as JSON.</summary>
     public required string Row { get; init; }
 
-    /// <summary>Dates all kept rows of a commit, and gives back how the changed and removed ones stood before.</summary>
+    /// <summary>Timestamps all rows of a commit that keep history, and returns the previous states of the changed and removed ones.</summary>
     public static IReadOnlyList<FormerRow> Of(ChangeTracker changes, DateTimeOffset now)
     {
         var former = new List<FormerRow>();
@@ -42,7 +42,7 @@ internal sealed class FormerRow
         {
             if (entry.State == EntityState.Deleted || (entry.State == EntityState.Modified && IsOther(entry)))
                 former.Add(Of(entry, now));
-            // What is known to be older keeps its own moment.
+            // A new row that already has an earlier time keeps it.
             else if (entry.State != EntityState.Added || entry.Entity.Since != default)
                 continue;
             entry.Property(row => row.Since).CurrentValue = now;
@@ -69,7 +69,7 @@ internal sealed class FormerRow
         };
     }
 
-    // An edit that changes nothing marks the whole row all the same.
+    // An edit that changes nothing still marks the whole row as modified.
     private static bool IsOther(EntityEntry entry) =>
         entry.Properties.Any(property =>
             property.Metadata.Name is not nameof(IVersioned.Version) and not nameof(IKeepsHistory.Since)

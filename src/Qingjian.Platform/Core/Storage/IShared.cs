@@ -1,7 +1,7 @@
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>A row that some outside its area see too: the county that takes part in a campaign, the bureau that is asked for help. Of its acts they take
-/// only those that its life declares for guests.</summary>
+/// <summary>A row that some users outside its area see too: the county that takes part in a campaign, the bureau that is asked for help. They may take only the
+/// actions that its state machine declares for guests.</summary>
 public interface IShared : IDivisionScoped
 {
     /// <summary>Ids of persons and six-digit codes of the areas of posts, as <see cref="NameList.Of"/> writes them.</summary>
@@ -14,6 +14,6 @@ public static class NameList
     /// <summary><c>|a|b|</c>; empty for none.</summary>
     public static string Of(IEnumerable<string> names) => string.Join('|', names.Distinct()) is { Length: > 0 } all ? $"|{all}|" : "";
 
-    /// <summary>The names of such a text.</summary>
+    /// <summary>Splits a name list into its names.</summary>
     public static string[] In(string list) => list.Split('|', StringSplitOptions.RemoveEmptyEntries);
 }

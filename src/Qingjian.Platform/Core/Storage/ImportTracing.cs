@@ -2,8 +2,8 @@ using Microsoft.EntityFrameworkCore.ChangeTracking;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>Until it is disposed, each commit of a context stores a <see cref="ChangeTrace"/> of what it adds, changes and removes in the tables of the
-/// rooms. Plain SQL is not seen.</summary>
+/// <summary>Until this is disposed, each commit of a context stores a <see cref="ChangeTrace"/> of what it adds, changes and removes in the modules' tables.
+/// Plain SQL is not traced.</summary>
 public sealed class ImportTracing : IDisposable
 {
     private readonly ModuleDb db;
@@ -20,7 +20,7 @@ public sealed class ImportTracing : IDisposable
         db.ChangeTracker.Tracked += Tracked;
     }
 
-    /// <summary>The records that the context gets hold of from now on belong to this row of the file.</summary>
+    /// <summary>The records that the context starts tracking from now on belong to this row of the file.</summary>
     public void NextRow(string place, string label) => row = new((row?.Order ?? 0) + 1, place, label);
 
     /// <inheritdoc />
@@ -33,7 +33,7 @@ public sealed class ImportTracing : IDisposable
     internal async Task<ChangeTrace?> Of(IEnumerable<EntityEntry> changed, IEnumerable<string> kinds, DateTimeOffset now, CancellationToken ct)
     {
         List<(EntityEntry, TracedChange, FileRowName?)> changes = [];
-        // Time lines, receipts and papers are evidence, and the inbox follows the things.
+        // History entries, receipts and papers are evidence, and the inbox is derived from the entities.
         foreach (var entry in changed.Where(each => !each.Metadata.GetTableName()!.StartsWith("platform_", StringComparison.Ordinal)))
         {
             var change = entry.State switch
@@ -61,7 +61,7 @@ public sealed class ImportTracing : IDisposable
             };
     }
 
-    // A record that was attached as changed throughout does not know what it replaces.
+    // A record that was attached with all properties modified has no true original values, so they are read from the database.
     private static async Task<PropertyValues> Before(EntityEntry entry, CancellationToken ct) =>
         (entry.Properties.All(each => each.IsModified || each.Metadata.IsKey()) ? await entry.GetDatabaseValuesAsync(ct) : null) ?? entry.OriginalValues;
 

@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>The data folder lies on a file system that SQLite cannot trust.</summary>
+/// <summary>The data folder is on a file system that SQLite cannot trust.</summary>
 public sealed class NetworkDiskException(string folder, string fileSystem)
     : IOException(
         $"数据目录 {folder} 在网络磁盘上（{fileSystem}）。内嵌数据库只能放在本机磁盘，否则已应答的报文可能丢失；请用 --Storage:Folder 换到本机目录，或改用 PostgreSQL。 / "
@@ -8,7 +8,7 @@ public sealed class NetworkDiskException(string folder, string fileSystem)
             + $"use PostgreSQL."
     );
 
-/// <summary>Whether a folder lies on this machine's own disk: SQLite's locks and syncs mean nothing over a network.</summary>
+/// <summary>Checks that a folder is on this machine's own disk: SQLite's locks and syncs mean nothing over a network.</summary>
 public static class LocalDisk
 {
     private static readonly HashSet<string> Networked = new(StringComparer.Ordinal)
@@ -40,7 +40,7 @@ public static class LocalDisk
     private static readonly HashSet<string> LocalFuse = new(StringComparer.Ordinal) { "fuse.fuse-overlayfs", "fuse.bindfs", "fuse.ntfs-3g" };
 
     /// <summary>Refuses a folder on a network disk.</summary>
-    /// <exception cref="NetworkDiskException">It is on one.</exception>
+    /// <exception cref="NetworkDiskException">The folder is on a network disk.</exception>
     public static void Demand(string folder, string mountsFile = "/proc/mounts")
     {
         string mounts;
@@ -48,7 +48,7 @@ public static class LocalDisk
         {
             mounts = File.ReadAllText(mountsFile);
         }
-        // No such list on this system: nothing can be said, nothing is refused.
+        // This system has no list of mounts, so the folder cannot be checked and is accepted.
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             return;
@@ -91,7 +91,7 @@ public static class LocalDisk
 
     private static bool Holds(string mount, string path) => mount == "/" || path == mount || path.StartsWith(mount + "/", StringComparison.Ordinal);
 
-    // Blanks and backslashes stand as octal numbers.
+    // Blanks and backslashes are written as octal escapes.
     private static string Plain(string field)
     {
         if (!field.Contains('\\', StringComparison.Ordinal))

@@ -11,7 +11,8 @@ namespace Qingjian.Platform.Core.Storage;
 /// <summary>The main database, which holds the business data (sources, people, orders, matters): one SQLite file or one PostgreSQL schema.</summary>
 public sealed class MainDatabase : IDisposable
 {
-    // Entity Framework keeps 1,000 compiled queries. The pages ask more than that, and beyond it every one is compiled again. A query weighs 10.
+    // By default Entity Framework caches 1,000 compiled queries. The pages use more than that, and beyond the limit every query is compiled again. Each query
+    // counts 10 towards the size limit.
     internal static readonly Dictionary<StorageKind, MemoryCache> Queries = Enum.GetValues<StorageKind>()
         .ToDictionary(kind => kind, _ => new MemoryCache(new MemoryCacheOptions { SizeLimit = 100_000 }));
 
@@ -63,17 +64,18 @@ public sealed class MainDatabase : IDisposable
     /// <summary>Which tables the modules have written.</summary>
     internal TableWrites Writes { get; } = new();
 
-    /// <summary>A file of this name stands in a data folder while a backup is put into it: no program starts on half of a house.</summary>
+    /// <summary>A file of this name exists in a data folder while a backup is restored into it, so that no program starts on a half-restored
+    /// installation.</summary>
     public const string Restoring = "restoring";
 
     /// <summary>Name of the key that the first program of a cluster leaves in the database.</summary>
     internal const string ClusterMark = "cluster";
 
-    /// <summary>Whether it is a cluster's house, as it was at the last look: then files, evidence log and keys lie in the database and not in the data
-    /// folder, also for a command that plays no role.</summary>
+    /// <summary>Whether the installation was a cluster at the last check: then files, evidence log and keys are in the database and not in the data folder,
+    /// also for a command that has no cluster role.</summary>
     public bool Shared => shared ?? LookIfShared();
 
-    /// <summary>Asks the database anew.</summary>
+    /// <summary>Queries the database again to see whether the installation is a cluster.</summary>
     public bool LookIfShared()
     {
         shared =
@@ -105,14 +107,14 @@ public sealed class MainDatabase : IDisposable
             DefaultTimeout = 30,
         }.ToString();
 
-    /// <summary>Points a module's context at the house.</summary>
+    /// <summary>Points a module's context at the main database.</summary>
     public void Configure(DbContextOptionsBuilder builder)
     {
         // A search takes a limited number of matches in any order, to learn whether they are few.
         builder.ConfigureWarnings(warnings => warnings.Ignore(CoreEventId.RowLimitingOperationWithoutOrderByWarning));
         if (Kind == StorageKind.Embedded)
             builder
-                // One parameter for a list, whatever its length: else every length is a query of its own to translate and compile.
+                // Sends a list as one parameter, whatever its length. Otherwise every length is a separate query to translate and compile.
                 .UseSqlite(SqliteConnectionString, sqlite => sqlite.UseParameterizedCollectionMode(ParameterTranslationMode.Parameter))
                 .ReplaceService<IExceptionDetector, SqliteInterrupts.Detector>()
                 .AddInterceptors(SqliteDurability.Instance, SqliteInterrupts.Instance);
@@ -134,12 +136,12 @@ public sealed class MainDatabase : IDisposable
             Damage.Notice(failed.Exception);
     }
 
-    /// <summary>Looks whether the database can keep what the program promises, before anything is written. With SQLite it takes the writer's
-    /// turn at <c>house.db</c> for a moment, so that a start on a file that is locked, read-only or no database fails within seconds instead of
-    /// waiting as long as a running house does.</summary>
-    /// <exception cref="SqliteException">It cannot be written.</exception>
+    /// <summary>Checks, before anything is written, whether the database can meet the program's guarantees. With SQLite it briefly takes the write lock on
+    /// <c>house.db</c>, so that a start on a file that is locked, read-only or not a database fails within seconds instead of waiting as long as a running
+    /// program does.</summary>
+    /// <exception cref="SqliteException">The SQLite file cannot be written.</exception>
     /// <exception cref="NpgsqlException">The server cannot be reached or refuses.</exception>
-    /// <exception cref="UnfitStoreException">The SQLite library may damage it; PostgreSQL is too old or has a needed setting off.</exception>
+    /// <exception cref="UnfitStoreException">The SQLite library may damage the database, or PostgreSQL is too old or has a needed setting off.</exception>
     public async Task Prove(CancellationToken ct)
     {
         if (Kind == StorageKind.Postgres)
@@ -173,7 +175,7 @@ public sealed class MainDatabase : IDisposable
 
     /// <summary>An open session of PostgreSQL outside the pool, which ends when it is disposed of. It waits 5 s for the server.</summary>
     /// <param name="name">Shown in <c>pg_stat_activity</c>.</param>
-    /// <param name="settings">Of the session, as <c>-c name=value</c>.</param>
+    /// <param name="settings">Settings of the session, as <c>-c name=value</c>.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<NpgsqlConnection> OwnSession(string name, string settings, CancellationToken ct)
     {
@@ -192,7 +194,7 @@ public sealed class MainDatabase : IDisposable
         return session;
     }
 
-    /// <summary>Whether a table is there; false also when there is no database yet, and none is made.</summary>
+    /// <summary>Whether a table exists. Also false when there is no database yet; none is created.</summary>
     public async Task<bool> HasTable(string name, CancellationToken ct)
     {
         if (Kind == StorageKind.Embedded && !File.Exists(Path.Combine(Folder, "house.db")))
@@ -206,8 +208,8 @@ public sealed class MainDatabase : IDisposable
         return await ask.ExecuteScalarAsync(ct) is 1L;
     }
 
-    /// <summary>Holds the data folder for this program until its end.</summary>
-    /// <exception cref="DataFolderException">Another program holds it, it cannot be written, or a restore did not come to its end.</exception>
+    /// <summary>Locks the data folder for this program until it ends.</summary>
+    /// <exception cref="DataFolderException">Another program has locked the folder, the folder cannot be written, or a restore did not finish.</exception>
     public void Hold() => folder ??= DataFolder.Hold(options.Folder);
 
     /// <inheritdoc />

@@ -13,8 +13,8 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
 {
     private const long Turn = 0x716A_6D69_6772; // "qjmigr"
 
-    // An index named …_counted begins with a state. SQLite takes every index to find ten rows a value, and would prefer this one to the one that does.
-    // It is told otherwise, with fixed figures: so a query has the same plan in a test as in a house of ten years.
+    // An index named …_counted begins with a state. SQLite assumes that every index finds ten rows per value, and would prefer this index to the one that
+    // really does. Fixed statistics tell it otherwise, so a query has the same plan in a test as in a ten-year-old database.
     private const string FewValues = """
         ANALYZE sqlite_master;
         INSERT INTO sqlite_stat1
@@ -23,7 +23,8 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
         ANALYZE sqlite_master;
         """;
 
-    /// <summary>Brings the house up to date. Throws when a file that ran was changed afterwards, or when the data are newer than the program.</summary>
+    /// <summary>Brings the main database up to date. Throws when a migration file was changed after it ran, or when the data are newer than the
+    /// program.</summary>
     public async Task Run(CancellationToken ct)
     {
         await using var connection = await database.Open(ct);
@@ -32,7 +33,7 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
             await Run(connection, ct);
             return;
         }
-        // The session of a start that was killed goes on with its statement, and may still commit it.
+        // The session of a start that was killed continues its statement, and may still commit it.
         while (!PostgresLock.TryTake(postgres, Turn))
             await Task.Delay(TimeSpan.FromMilliseconds(200), ct);
         try
@@ -58,7 +59,7 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
         var views = database.Kind == StorageKind.Postgres ? new AnalystViews(connection, sources.DistinctBy(s => s.Module)) : null;
         var modules = sources.DistinctBy(s => s.Module).Select(source => (Source: source, Files: Read(source))).ToList();
         var known = modules.SelectMany(module => module.Files.Select(file => (module.Source.Module, file.Number))).ToHashSet();
-        // Before anything is changed, and also where only a module is newer that this program has never heard of.
+        // Checked before anything is changed. It also catches a newer module that this program does not know at all.
         if ((await Ran(ct)).Where(ran => !known.Contains(ran.Key)).Select(ran => ran.Key.Module).FirstOrDefault() is { } newer)
             throw new UnfitStoreException($"数据由更新版本的程序写成（{newer}），请使用新版本启动。");
         foreach (var (source, files) in modules)
@@ -128,7 +129,7 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
             ? sql.Replace("gen_random_uuid()", "md5(random()::text || clock_timestamp()::text)::uuid", StringComparison.Ordinal)
             : sql;
 
-    /// <summary>How the data and this program stand to each other; changes nothing.</summary>
+    /// <summary>Compares the migrations of the data with those of this program; changes nothing.</summary>
     public async Task<MigrationState> Look(CancellationToken ct)
     {
         var applied = await database.HasTable("platform_migration", ct) ? await Ran(ct) : [];
@@ -194,12 +195,12 @@ public sealed partial class Migrations(MainDatabase database, IEnumerable<Migrat
 }
 
 /// <summary>What the migrations say about data and program.</summary>
-/// <param name="Waiting">Those that the next start of this program runs.</param>
-/// <param name="Foreign">Those that only a newer program knows; this one cannot open the data.</param>
-/// <param name="RanAt">When each of the others ran.</param>
+/// <param name="Waiting">The migrations that the next start of this program runs.</param>
+/// <param name="Foreign">The migrations that only a newer program knows; this program cannot open the data.</param>
+/// <param name="RanAt">When each applied migration ran.</param>
 public sealed record MigrationState(IReadOnlyList<string> Waiting, IReadOnlyList<string> Foreign, IReadOnlyList<DateTimeOffset> RanAt);
 
-/// <summary>Where a module's migrations lie.</summary>
+/// <summary>Where a module's migrations are stored.</summary>
 /// <param name="Module">Module name, lower case.</param>
 /// <param name="Assembly">Assembly with the embedded files.</param>
 public sealed record MigrationSource(string Module, Assembly Assembly);

@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>How values lie in the house's tables, the same on both engines, so that sorting and comparing agree.</summary>
+/// <summary>How values are stored in the main database's tables, the same on both engines, so that sorting and comparing agree.</summary>
 public static class ModelConventions
 {
     internal static void Apply(ModelConfigurationBuilder builder)
@@ -16,7 +16,7 @@ public static class ModelConventions
         builder.Properties<Enum>().HaveConversion<string>();
     }
 
-    /// <summary>Keeps a value as JSON text in one column.</summary>
+    /// <summary>Stores a value as JSON text in one column.</summary>
     public static PropertyBuilder<T> AsJson<T>(this PropertyBuilder<T> property)
     {
         property.HasConversion(

@@ -10,9 +10,9 @@ internal sealed class Claim : IVersioned
 
 public abstract partial class ModuleDb
 {
-    /// <summary>Backs a check for duplicates that no unique index can express. Call it before the check reads: whoever stores the same meanwhile is then
+    /// <summary>Supports a check for duplicates that no unique index can express. Call it before the check reads: a concurrent write of the same value is then
     /// either seen by the check, or makes the next commit fail with 409.</summary>
-    /// <param name="value">The kind of thing and all that has to be unique together, e.g. <c>["recusal", personId, enterpriseId]</c>.</param>
+    /// <param name="value">The entity type and all values that must be unique together, e.g. <c>["recusal", personId, enterpriseId]</c>.</param>
     /// <param name="ct">Cancels.</param>
     public async Task ClaimUnique(string[] value, CancellationToken ct)
     {

@@ -7,7 +7,7 @@ using Qingjian.Platform.Operations.Metrics;
 
 namespace Qingjian.Platform.Core.Storage;
 
-// The one way to write: a change with its record, evidence, facts and turns.
+// The only way to write: a change with its audit record, evidence, events and inbox entries.
 public abstract partial class ModuleDb
 {
     private bool committing;
@@ -16,13 +16,13 @@ public abstract partial class ModuleDb
     /// <summary>Set while the rows of an import are written.</summary>
     internal ImportTracing? Tracing { get; set; }
 
-    /// <summary>Writes all pending changes with the record of the act, its steps and whose turn it is then.</summary>
+    /// <summary>Writes all pending changes with the action's audit record, its history entries and the resulting inbox entries.</summary>
     /// <exception cref="DbUpdateConcurrencyException">Somebody else changed a row meanwhile; nothing is written.</exception>
-    /// <exception cref="InvalidOperationException">The state of a thing with a life was changed beside its table of acts.</exception>
+    /// <exception cref="InvalidOperationException">The state of an entity was changed without going through its state machine.</exception>
     public Task Commit(AuditRecord audit, CancellationToken ct) => CommitAll([audit], ct);
 
-    /// <summary>The same for several acts of one kind that are written together, as those of an imported list; each has its own line in the trail.</summary>
-    /// <exception cref="InvalidOperationException">A thing with a life was moved: that takes an act of its own.</exception>
+    /// <summary>Commits several actions of one kind together, such as those of an imported list; each has its own record in the audit log.</summary>
+    /// <exception cref="InvalidOperationException">An entity with a state machine changed state: that requires an action of its own.</exception>
     public async Task CommitAll(IReadOnlyList<AuditRecord> audits, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(audits);
@@ -31,7 +31,7 @@ public abstract partial class ModuleDb
             throw new InvalidOperationException($"{audits[0].Kind} would be written by a caller who only reads.");
         await Signed(audits[0], ct);
         ChangeTracker.DetectChanges();
-        // From here on nothing changes but through its entry: each further look at all of them would cost as much as the commit.
+        // From here on entities are changed only through their entries, because each further change detection would cost as much as the commit.
         ChangeTracker.AutoDetectChangesEnabled = false;
         try
         {
@@ -43,7 +43,7 @@ public abstract partial class ModuleDb
         }
     }
 
-    // What an enterprise states is written once somebody signs for it. Everything was checked by now, so what is kept for signing is fit to be signed.
+    // An enterprise's statement is written only once somebody signs it. Everything has been checked by now, so what is stored for signing is valid.
     private async Task Signed(AuditRecord audit, CancellationToken ct)
     {
         if (caller.Statement is not { } statement)
@@ -60,7 +60,7 @@ public abstract partial class ModuleDb
 
     private async Task Write(IReadOnlyList<AuditRecord> audits, CancellationToken ct)
     {
-        // Before any digest is taken.
+        // Texts are repaired before any digest is taken.
         foreach (var entry in ChangeTracker.Entries().ToList())
             StoredText.Mend(entry);
         var steps = ChangeTracker.Entries<Step>().Where(e => e.State == EntityState.Added).Select(e => e.Entity).ToList();
@@ -75,7 +75,7 @@ public abstract partial class ModuleDb
             .Where(e => e.State is EntityState.Added or EntityState.Modified or EntityState.Deleted && e.Entity is not (Step or Claim))
             .ToList();
         await Sequence(changed, ct);
-        // Of several acts each digests its own thing and what hangs on it.
+        // With several audit records, each digests its own entity and that entity's dependent rows.
         var own =
             audits.Count == 1 ? null : changed.SelectMany(e => RowDigests.Ids(e).Distinct().Select(id => (id, e))).ToLookup(pair => pair.id, pair => pair.e);
         var digests = audits.Select(audit => RowDigests.Of(own is null ? changed : audit.Rows?.Select(row => Entry(row)) ?? own[audit.ObjectId])).ToList();
@@ -100,7 +100,7 @@ public abstract partial class ModuleDb
             var entry = EntryOf(WorkflowRecords.EvidenceOf(step), step.ObjectType, step.ObjectId, now);
             step.EntryId = entry.Id;
             lines.Add(entry);
-            // Whatever moved beside the act has its own record: who looks for the thing finds it.
+            // Each transition that accompanies the action gets its own audit record, so that a search for its entity finds it.
             if (step.ObjectId != audits[0].ObjectId || step.Kind != audits[0].Kind)
                 lines.Add(
                     AuditRow.Of(
@@ -135,7 +135,7 @@ public abstract partial class ModuleDb
         await AppendWithRequest(lines, now, ct);
     }
 
-    // The request is known as done from the moment at which its first change is, also if the program ends before it answers.
+    // Records the request as done in the same transaction as its first change, even if the program ends before it answers.
     private async Task AppendWithRequest(List<object> lines, DateTimeOffset now, CancellationToken ct)
     {
         var request = PendingRequest.TakeRow(now);
@@ -150,7 +150,7 @@ public abstract partial class ModuleDb
         }
     }
 
-    // The rows of one commit share a position, and so may those of commits that run at once. None of them came after the other.
+    // The rows of one commit share a position, and so may the rows of concurrent commits. None of these counts as later than another.
     private async Task Sequence(List<EntityEntry> changed, CancellationToken ct)
     {
         var added = changed.Where(entry => entry is { State: EntityState.Added, Entity: ISequenced { Position: ISequenced.Pending } });
@@ -166,7 +166,7 @@ public abstract partial class ModuleDb
     /// <summary>What the commits since the last call have touched; null where that is not known.</summary>
     internal Change? TakeChange() => Interlocked.Exchange(ref change, null) is { IsKnown: true } known ? known : null;
 
-    /// <summary>Writes whose turn it is for things stored before turns were kept; no act, so no record.</summary>
+    /// <summary>Writes the inbox entries of entities from before such entries were stored; this is not an action, so it has no audit record.</summary>
     internal async Task WriteTurns(IReadOnlyList<IStateful> entities, CancellationToken ct) =>
         await Append([.. await WorkflowRecords.Turns(this, entities, Now, ct)], ct);
 
@@ -195,7 +195,7 @@ public abstract partial class ModuleDb
     internal Task Refuse(AuditRecord audit, string why, CancellationToken ct) =>
         Append([AuditRow.Of(audit with { Reason = why }, caller.Current, Now, "refused", null, null)], ct);
 
-    // Lines are written once and never looked at again: kept, they would be searched at each later commit of the same context.
+    // Appended rows are written once and then detached. If they stayed tracked, they would be scanned at each later commit of the same context.
     private async Task Append(List<object> lines, CancellationToken ct)
     {
         AddRange(lines.Where(line => Entry(line).State == EntityState.Detached));
@@ -224,7 +224,7 @@ public abstract partial class ModuleDb
         }
     }
 
-    /// <summary>Refused: the one way to write is <see cref="Commit"/>, which keeps the audit trail whole.</summary>
+    /// <summary>Refused: the only way to write is <see cref="Commit"/>, which keeps the audit log complete.</summary>
     public override Task<int> SaveChangesAsync(bool acceptAllChangesOnSuccess, CancellationToken ct = default) =>
         committing
             ? base.SaveChangesAsync(acceptAllChangesOnSuccess, ct)
@@ -233,7 +233,7 @@ public abstract partial class ModuleDb
     /// <inheritdoc cref="SaveChangesAsync" />
     public override int SaveChanges(bool acceptAllChangesOnSuccess) => throw new InvalidOperationException("Write through Commit(act): no audit, no action.");
 
-    // The area of the object, if it is among the rows at hand; otherwise that of another row at hand, or of whoever acts.
+    // The area of the object, if its row is tracked; otherwise the area of another tracked row, or of the caller.
     private (string Division, string? EnterpriseId) AreaOf(string objectId)
     {
         var rows = ChangeTracker.Entries<IDivisionScoped>().ToList();

@@ -1,10 +1,10 @@
 namespace Qingjian.Platform.Core.Storage;
 
-// Where the tables of all rooms name an enterprise, an outlet or a person.
+// Where the tables of all modules refer to an enterprise, an outlet or a person.
 public abstract partial class ModuleDb
 {
-    /// <summary>Whatever belongs to one enterprise belongs to another from the next <see cref="Commit"/> on, in every room of the house: orders, verdicts,
-    /// clues, cases. Kept rows are left to the caller, whose context knows how they stood before.</summary>
+    /// <summary>Transfers everything of one enterprise to another with the next <see cref="Commit"/>, in every module: orders, verdicts, clues, cases. Rows
+    /// whose past states are stored are left to the caller, whose context knows their previous values.</summary>
     /// <param name="from">Enterprise that gives everything away.</param>
     /// <param name="to">Enterprise that gets it.</param>
     /// <param name="except">Tables that the caller moves by itself.</param>
@@ -19,7 +19,7 @@ public abstract partial class ModuleDb
 #pragma warning restore EF1002
     }
 
-    /// <summary>How often a column names each of some things; what it does not name is missing.</summary>
+    /// <summary>How often a column refers to each of the given entities; those that it does not refer to are omitted.</summary>
     internal async Task<List<(string Name, int Count)>> CountNamed(string table, string column, object[] names, CancellationToken ct)
     {
         var text = $"SELECT COUNT(*) || ' ' || {column} AS \"Value\" FROM {table} WHERE {Among(column, names)} GROUP BY {column}";
@@ -28,7 +28,7 @@ public abstract partial class ModuleDb
             .ConvertAll(parts => (parts[1], int.Parse(parts[0], CultureInfo.InvariantCulture)));
     }
 
-    /// <summary>Removes with the next <see cref="Commit"/> the rows of a table that name some things.</summary>
+    /// <summary>Removes, with the next <see cref="Commit"/>, the rows of a table that refer to the given entities.</summary>
     internal async Task RemoveNamed(string table, string column, object[] names, CancellationToken ct)
     {
         await BeginTransaction(ct);
@@ -40,9 +40,9 @@ public abstract partial class ModuleDb
     private string Among(string column, object[] names) =>
         $"{(Database.IsSqlite() ? column : $"CAST({column} AS TEXT)")} IN ({string.Join(", ", names.Select((_, at) => $"{{{at}}}"))})";
 
-    /// <summary>Those of some things that anything outside some tables names, alone or in a list.</summary>
-    /// <param name="columns">Columns of text in which tables name such things.</param>
-    /// <param name="ids">The things.</param>
+    /// <summary>Those of the given entities that anything outside the given tables refers to, alone or in a list.</summary>
+    /// <param name="columns">Text columns in which tables refer to such entities.</param>
+    /// <param name="ids">Ids of the entities.</param>
     /// <param name="except">Tables that do not count.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<HashSet<string>> Named(
@@ -66,7 +66,7 @@ public abstract partial class ModuleDb
         return named;
     }
 
-    // What is written once and for all (log, trail) keeps the name it was written under.
+    // Lists the tables that have a column, except those whose rows are never rewritten (evidence log, audit log) and so keep their original reference.
     internal async Task<List<string>> TablesWith(string column, CancellationToken ct) =>
         await Database
             .SqlQueryRaw<string>(

@@ -2,10 +2,10 @@ using Qingjian.Platform.Core.Events;
 
 namespace Qingjian.Platform.Core.Storage;
 
-// How kept rows stood before.
+// Reads the earlier states of rows that keep their history.
 public abstract partial class ModuleDb
 {
-    /// <summary>How a kept row stood before it was changed between two moments; null when it was not.</summary>
+    /// <summary>The state of a row before it was changed between two moments; null if it was not changed then.</summary>
     public async Task<T?> Before<T>(T row, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
         where T : class, IKeepsHistory
     {
@@ -18,7 +18,7 @@ public abstract partial class ModuleDb
         return former is null ? null : (T)former.Read(row.GetType());
     }
 
-    /// <summary>The states that a kept row had before this one, the oldest first.</summary>
+    /// <summary>The states that a row had before the given one, oldest first.</summary>
     public async Task<List<T>> EarlierStates<T>(T row, CancellationToken ct)
         where T : class, IKeepsHistory
     {
@@ -46,7 +46,7 @@ public abstract partial class ModuleDb
             .ToListAsync(ct);
         return [.. standing, .. former.Select(row => row.Read<T>()).Where(IsSeen)];
 
-        // Whoever may see a file sees it whole, also from the time when it lay elsewhere. Of all files an enterprise sees its own.
+        // A caller who may see a file sees all of it, even from the time when it belonged elsewhere. When all files are read, an enterprise sees only its own.
         bool IsSeen(T row) =>
             files is not null
             || (

@@ -17,7 +17,8 @@ public abstract partial class ModuleDb
     internal string ScopeGuest => Sharing is { WithoutGuests: true } ? Nameless : ScopePerson;
     internal string? ScopeOutside => caller.Current.IsOutside ? $"|{caller.Current.Role}|" : null;
 
-    // A seal binds the officials of the house. The party keeps what was served on it, the police what was handed to them, the public what was published.
+    // A seal applies to the officials of this installation. The party still sees what was served on it, the police what was handed to them, the public what was
+    // published.
     internal string? ScopeReader =>
         caller.Current is not { Role: not null, EnterpriseId: null, IsOutside: false } ? null
         : Sharing is { WithoutSeals: true } ? Nameless
@@ -26,15 +27,15 @@ public abstract partial class ModuleDb
     /// <summary>What belongs to sealed cases.</summary>
     public DbSet<CaseSeal> CaseSeals => Set<CaseSeal>();
 
-    /// <summary>Whether a thing is under a seal that hides it from a person.</summary>
+    /// <summary>Whether an entity is under a seal that hides it from a person.</summary>
     public Task<bool> IsSealedFrom(string objectId, string personId, CancellationToken ct)
     {
         var named = NameList.Of([personId]);
         return CaseSeals.AnyAsync(seal => seal.ObjectId == objectId && !seal.Readers.Contains(named), ct);
     }
 
-    /// <summary>Rows as a score, count or rule has to see them to be the same for every reader: those of all areas, and none that is sealed. What is
-    /// joined to them is not filtered either. The caller narrows them to an enterprise that the reader may see.</summary>
+    /// <summary>The rows that a score, count or rule must see to be the same for every reader: those of all areas, and none that is sealed. Joined rows are not
+    /// filtered either. The caller narrows the rows to an enterprise that the reader may see.</summary>
     public IQueryable<T> OnRecord<T>()
         where T : class, Workflows.IStateful =>
         Set<T>()
@@ -42,14 +43,14 @@ public abstract partial class ModuleDb
             .AsNoTracking()
             .Where(row => !CaseSeals.Any(seal => seal.ObjectId == row.Id) && !Withdrawals.Any(mark => mark.Id == row.Id));
 
-    /// <summary>Label of sources that this request is narrowed to; null for all. Every query of rows that name an enterprise heeds it.</summary>
+    /// <summary>The label of sources to which this request is narrowed; null for all. It applies to every query of rows that name an enterprise.</summary>
     protected string? Segment => caller.Segment;
 
-    /// <summary>Which sources bear which label.</summary>
+    /// <summary>Which sources have which label.</summary>
     public DbSet<SegmentMember> Segments => Set<SegmentMember>();
 
-    /// <summary>For filters. "== null" would be worked out here and sent as a value, and SQLite uses no index for "value OR condition". This leaves the SQL
-    /// without the other half.</summary>
+    /// <summary>A null test for query filters. "== null" would be evaluated in the program and sent as a value, and SQLite uses no index for "value OR
+    /// condition". With this function the unneeded half is left out of the SQL.</summary>
     protected static bool IsAbsent(string? scope) => scope is null;
 
     private static void MapIsAbsent(ModelBuilder model) =>
@@ -60,7 +61,7 @@ public abstract partial class ModuleDb
         var entity = type.ClrType;
         var scoped = typeof(IDivisionScoped).IsAssignableFrom(entity) && !typeof(IInstallationWide).IsAssignableFrom(entity);
         var owned = typeof(IOfEnterprise).IsAssignableFrom(entity);
-        // Whatever is about an enterprise names it so, also what enterprises do not see; the house's own rows are for all.
+        // Every row about an enterprise refers to it by this property, even rows that enterprises do not see; the platform's own rows are for all.
         var chosen =
             type.FindProperty(nameof(IOfEnterprise.EnterpriseId)) is not null && type.GetTableName()?.StartsWith("platform_", StringComparison.Ordinal) != true;
         var sealable = CaseSeal.KeyOf(type);

@@ -3,32 +3,32 @@ using Microsoft.EntityFrameworkCore.Query;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>A thing that can be withdrawn as entered by mistake. From then on no query finds it, except those of its own page.</summary>
+/// <summary>An entity that can be withdrawn as entered by mistake. From then on no query finds it, except those of its own page.</summary>
 public interface IWithdrawable;
 
-/// <summary>The mark of a thing that was withdrawn. The thing's own row stays.</summary>
+/// <summary>Marks an entity as withdrawn. The entity's own row stays.</summary>
 public sealed class Withdrawal
 {
-    /// <summary>How lists of all kinds name the state of such a thing.</summary>
+    /// <summary>The state label of a withdrawn entity in lists of all kinds.</summary>
     public const string Word = "已撤回";
 
-    /// <summary>Id of the thing.</summary>
+    /// <summary>Id of the entity.</summary>
     public required string Id { get; init; }
 
     /// <summary>When it was withdrawn.</summary>
     public DateTimeOffset At { get; init; }
 }
 
-// What was entered by mistake: no list, count or clock finds it.
+// Hides entities that were entered by mistake, so that no list, count or deadline finds them.
 public abstract partial class ModuleDb
 {
     // Read by the query filters at each query.
     internal string? OpenedId => caller.OpenedId;
 
-    /// <summary>The marks of withdrawn things, for a query that ignores the filters.</summary>
+    /// <summary>The marks of withdrawn entities, for a query that ignores the filters.</summary>
     public DbSet<Withdrawal> Withdrawals => Set<Withdrawal>();
 
-    // The page of a withdrawn thing also finds what was withdrawn with it.
+    // The page of a withdrawn entity also finds what was withdrawn with it.
     private LambdaExpression? Unwithdrawn(Type entity, LambdaExpression? scope)
     {
         if (!typeof(IWithdrawable).IsAssignableFrom(entity))

@@ -6,13 +6,13 @@ using Qingjian.Platform.Core.Access;
 
 namespace Qingjian.Platform.Core.Storage;
 
-// What lies in the caller's area and is still not his to know: the second filter of every query.
+// The second filter of every query: it hides rows in the caller's area that the caller still may not know of.
 public abstract partial class ModuleDb
 {
     internal const string WithheldFilter = "withheld";
     private const string ScopeFilter = "scope";
 
-    // Read by the query filters at each query. Only the house itself, which has no role, is not bound.
+    // Read by the query filters at each query. Only the system user, which has no role, is exempt.
     internal string? VisitReader => caller.Current.Role is null ? null : ScopePerson;
     internal string VisitRole => $"\"{caller.Current.Role}\"".ToLowerInvariant();
     internal bool HeadsVisits => caller.Current.HeadsVisits;
@@ -24,10 +24,10 @@ public abstract partial class ModuleDb
     /// <summary>The planned visits of which the caller may not know.</summary>
     public IQueryable<ComingVisit> WithheldVisits() => ComingVisits.Where(IsWithheld());
 
-    /// <summary>Records a look at those of some tasks that are planned visits. Only needed where a query takes single fields of them.</summary>
+    /// <summary>Records that these tasks were viewed, where they are planned visits. Needed only if a query selects single fields of them.</summary>
     public void LooksAt(IEnumerable<string> taskIds) => caller.TasksRead?.UnionWith(taskIds);
 
-    /// <summary>The tasks that were read so far go into figures alone, which are no look at any of them.</summary>
+    /// <summary>Forgets the tasks read so far. They feed only figures, which does not count as viewing any of them.</summary>
     public void LooksAtNone() => caller.TasksRead?.Clear();
 
     /// <summary>A module's own condition on rows of a kind that not everybody in their area may know of; null for none.</summary>
@@ -77,7 +77,7 @@ public abstract partial class ModuleDb
     }
 
 #pragma warning disable EF1001 // The public way, IMaterializationInterceptor, makes a dictionary of all fields for each row of every table that is read.
-    /// <summary>Notes each task that a query hands out, in whatever module.</summary>
+    /// <summary>Records each task that a query returns, in any module.</summary>
     internal sealed class NoteTasksRead(StructuralTypeMaterializerSourceDependencies dependencies)
         : RelationalStructuralTypeMaterializerSource(dependencies),
             IStructuralTypeMaterializerSource
@@ -107,10 +107,11 @@ public abstract partial class ModuleDb
 /// <summary>Queries that must count what the caller may not know of.</summary>
 public static class Withheld
 {
-    // One instance, because the compiled query is found by it.
+    // A single instance, because it is part of the cache key of the compiled query.
     private static readonly string[] Filters = [ModuleDb.WithheldFilter];
 
-    /// <summary>Also planned visits and other people's reports; area and seals still bind. For rules and figures: let out no single row of it.</summary>
+    /// <summary>Includes planned visits and other people's reports; area and seals still apply. For rules and figures only: never reveal a single row of the
+    /// result.</summary>
     public static IQueryable<T> EvenWithheld<T>(this IQueryable<T> rows)
         where T : class => rows.IgnoreQueryFilters(Filters);
 }

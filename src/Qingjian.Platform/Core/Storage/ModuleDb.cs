@@ -6,10 +6,8 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>
-/// Base of each module's context. Three promises: a query sees only what the caller's post may see; a write goes through
-/// <see cref="Commit"/> and nowhere else; change, audit record, evidence entries and facts stand or fall together.
-/// </summary>
+/// <summary>Base of each module's context. It guarantees three things: a query sees only what the caller's post may see; every write goes through
+/// <see cref="Commit"/>; and the change, audit record, evidence entries and events are committed together or not at all.</summary>
 public abstract partial class ModuleDb(DbContextOptions options, CallerContext caller, TimeProvider clock) : DbContext(options)
 {
     private readonly CallerContext caller = caller;
@@ -27,13 +25,14 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
 
     internal CallerContext Context => caller;
 
-    /// <summary>Whom new lines of time lines name instead of the caller.</summary>
+    /// <summary>The person whom new history entries name instead of the caller.</summary>
     internal Workflows.OriginalActor? Doer { get; set; }
 
-    /// <summary>Whoever looks at several enterprises acts on a thing of one of them in his post there.</summary>
+    /// <summary>A caller who views several enterprises acts on an entity of one of them in his post at that enterprise.</summary>
     internal void StandFor(object entity) => Caller = Caller.For((entity as IOfEnterprise)?.EnterpriseId);
 
-    /// <summary>Whoever works in several posts goes on in the one that allows something. It is for a route whose duty depends on what it is sent.</summary>
+    /// <summary>A caller with several posts continues in the post that meets a condition. For a route whose required permission depends on the
+    /// request.</summary>
     public void StandInPostThat(Func<Caller, bool> may) => Caller = Caller.InPostThat(may);
 
     /// <summary>The present instant.</summary>
@@ -55,7 +54,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     public void ExpectVersion<T>(T row, long version)
         where T : class, IVersioned
     {
-        // Whoever signs has before him what was filled in, however often the thing was touched since; its state is asked all the same.
+        // The signer sees what was filled in, however often the entity has changed since; its state is still checked.
         if (!IsSigning)
             Entry(row).Property(r => r.Version).OriginalValue = version;
     }
@@ -65,15 +64,15 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
     /// <summary>Whoever has to sign the present request for an enterprise reads this name in place of the code.</summary>
     public void NameForSigner(string code, string name) => caller.Statement?.Names.TryAdd(code, name);
 
-    /// <summary>The next number of a series without gaps, from 1: it is taken in the transaction of the next <see cref="Commit"/>, so an act that
-    /// fails takes none. Others who want a number of the house wait until then. Only a restore leaves a gap (<see cref="SerialFloor"/>).</summary>
+    /// <summary>The next number of a series without gaps, from 1: it is taken in the transaction of the next <see cref="Commit"/>, so an action that fails uses
+    /// none. Others who want a number from the main database wait until then. Only a restore leaves a gap (<see cref="SerialFloor"/>).</summary>
     /// <param name="series">What is counted, e.g. <c>clue</c>.</param>
-    /// <param name="division">Division that counts for itself; empty for one series in all.</param>
+    /// <param name="division">The division that has its own counter; empty for a single series overall.</param>
     /// <param name="year">Year of the series.</param>
     /// <param name="ct">Cancels.</param>
     public Task<int> NextNumber(string series, string division, int year, CancellationToken ct) => TakeNumber(null, series, division, year, ct);
 
-    /// <summary>The same of a series whose numbers up to <paramref name="used"/> were given elsewhere. A restore leaves no gap in it.</summary>
+    /// <summary>The next number of a series whose numbers up to <paramref name="used"/> were issued elsewhere. A restore leaves no gap in it.</summary>
     public Task<int> NextNumberAbove(int used, string series, string division, int year, CancellationToken ct) =>
         TakeNumber(used, series, division, year, ct);
 
@@ -99,21 +98,21 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
         )[0];
     }
 
-    /// <summary>The next number as it is written, e.g. 演环任务〔2026〕12号, which no other row has. Each division counts for itself, but those that write
-    /// the same words before the year go on above one another.</summary>
-    /// <typeparam name="T">What is numbered; it keeps the number in its property <c>Number</c>.</typeparam>
+    /// <summary>The next number as it is written, e.g. 演环任务〔2026〕12号, which no other row has. Each division has its own counter, but divisions that write the
+    /// same words before the year continue above each other's numbers.</summary>
+    /// <typeparam name="T">The numbered entity, which stores the number in its property <c>Number</c>.</typeparam>
     /// <param name="lead">The words before the year, e.g. 演环任务.</param>
     /// <param name="series">What is counted, e.g. <c>task</c>.</param>
-    /// <param name="division">Division that counts for itself.</param>
+    /// <param name="division">The division that has its own counter.</param>
     /// <param name="year">Year of the series.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<string> NextWrittenNumber<T>(string lead, string series, string division, int year, CancellationToken ct)
         where T : class
     {
         var head = $"{lead}〔{year}〕";
-        // The words have a counter too: those who share them wait for each other there, and it knows the numbers that are not committed yet.
+        // The prefix has a counter too. Divisions that share the prefix wait for each other on it, and it covers numbers that are not committed yet.
         var ordinal = await NextNumberAbove(await NextNumber(series, head, year, ct) - 1, series, division, year, ct);
-        // It does not know those that were imported, or given by an older version.
+        // That counter does not cover numbers that were imported or issued by an older version.
         var stored = Set<T>().IgnoreQueryFilters().Select(row => EF.Property<string>(row, "Number"));
         var wanted = $"{head}{ordinal}号";
         if (await stored.AnyAsync(number => number == wanted, ct))
@@ -158,7 +157,7 @@ public abstract partial class ModuleDb(DbContextOptions options, CallerContext c
         await open.DisposeAsync();
     }
 
-    /// <summary>From here on, statements that change rows directly count only with the next commit.</summary>
+    /// <summary>From here on, statements that change rows directly take effect only with the next commit.</summary>
     public async Task BeginTransaction(CancellationToken ct) => numbering ??= await Database.BeginTransactionAsync(ct);
 
     /// <inheritdoc />

@@ -2,13 +2,14 @@ using Npgsql;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>The two marks of a move from SQLite to PostgreSQL. They see to it that only one of the two is ever served, and never half of one.</summary>
+/// <summary>The two marks of a move from SQLite to PostgreSQL. They ensure that only one of the two databases is ever served, and never an incomplete
+/// one.</summary>
 public static class MoveMarks
 {
-    /// <summary>A schema of this name stands in the database from before its first table until all is there.</summary>
+    /// <summary>A schema of this name exists in the database from before the first table is created until the move is complete.</summary>
     public const string Schema = "qingjian_moving";
 
-    /// <summary>A file of this name stands in the data folder once its SQLite files are left behind.</summary>
+    /// <summary>A file of this name exists in the data folder once its SQLite files are no longer used.</summary>
     public const string Moved = "moved";
 
     /// <summary>Whether a move into this database has begun and not ended.</summary>
@@ -18,8 +19,8 @@ public static class MoveMarks
         return ask.ExecuteScalar() is true;
     }
 
-    /// <summary>Refuses a folder whose house has moved.</summary>
-    /// <exception cref="UnfitStoreException">It has.</exception>
+    /// <summary>Refuses a folder whose installation has moved.</summary>
+    /// <exception cref="UnfitStoreException">The installation has moved to PostgreSQL.</exception>
     public static void DemandInhabited(string folder)
     {
         if (Path.Combine(folder, Moved) is var mark && File.Exists(mark))

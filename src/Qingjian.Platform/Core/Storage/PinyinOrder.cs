@@ -5,15 +5,15 @@ using SQLitePCL;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>Sorts texts by their bytes in GB 18030, where the 3,755 common characters stand in the order of their pinyin, and the others before and after
-/// them. No collation of ICU is on every server, and SQLite has none.</summary>
+/// <summary>Sorts texts by their bytes in GB 18030, where the 3,755 common characters are in pinyin order and the others come before and after them. No ICU
+/// collation is available on every server, and SQLite has none.</summary>
 internal static class PinyinOrder
 {
     private const string Function = "pinyin_order";
 
     private static readonly Encoding Gb18030 = CodePagesEncodingProvider.Instance.GetEncoding("GB18030")!;
 
-    /// <summary>The same order by pinyin, if it is one of texts.</summary>
+    /// <summary>Makes an order sort by pinyin if its key is a text; returns any other order unchanged.</summary>
     public static Expression<Func<T, object?>> Of<T>(Expression<Func<T, object?>> order) =>
         (order.Body is UnaryExpression { NodeType: ExpressionType.Convert } widened ? widened.Operand : order.Body) is var key && key.Type == typeof(string)
             ? Expression.Lambda<Func<T, object?>>(Expression.Call(((Delegate)Key).Method, key), order.Parameters)
@@ -24,7 +24,7 @@ internal static class PinyinOrder
             .HasDbFunction(((Delegate)Key).Method)
             .HasTranslation(given => new SqlFunctionExpression(Function, given, nullable: true, [true], typeof(string), given[0].TypeMapping));
 
-    /// <summary>It stays on the native connection. PostgreSQL has the function from a migration.</summary>
+    /// <summary>The function stays registered on the native connection. PostgreSQL gets it from a migration.</summary>
     public static void AddTo(SqliteConnection connection) =>
         raw.sqlite3_create_function(connection.Handle, Function, 1, raw.SQLITE_DETERMINISTIC, null, (context, _, given) =>
             raw.sqlite3_result_text(context, Key(raw.sqlite3_value_text(given[0]).utf8_to_string()))

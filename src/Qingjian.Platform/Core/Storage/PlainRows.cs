@@ -4,9 +4,9 @@ using Npgsql;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>Plain SQL for what the start reads before the ports open: Entity Framework takes seconds for its first query. One text serves both engines,
-/// and values stand in it as <c>@p0</c>, <c>@p1</c>. No caller's area applies. A statement is sent again where PostgreSQL ended the connection, so it must
-/// do no harm when it runs twice.</summary>
+/// <summary>Plain SQL for what start-up reads before the ports open, because Entity Framework takes seconds for its first query. One text serves both engines,
+/// with values written as <c>@p0</c>, <c>@p1</c>. No caller's area applies. A statement is sent again if PostgreSQL ended the connection, so it must do no harm
+/// when it runs twice.</summary>
 public static class PlainRows
 {
     private const int Retries = 4;
@@ -35,7 +35,7 @@ public static class PlainRows
     public static async Task<bool> Any(this MainDatabase database, string sql, CancellationToken ct, params object[] values) =>
         (await database.Rows($"{sql} LIMIT 1", _ => "", ct, values)).Count > 0;
 
-    /// <summary>Runs a statement that is nobody's act: it leaves no audit record.</summary>
+    /// <summary>Runs a statement that is nobody's action: it leaves no audit record.</summary>
     public static Task Execute(this MainDatabase database, string sql, CancellationToken ct, params object[] values) => database.Rows(sql, _ => "", ct, values);
 
     /// <summary>A text that may be absent.</summary>
@@ -74,7 +74,7 @@ public static class PlainRows
             }
     }
 
-    // After a restart of the server every kept connection is dead.
+    // After a restart of the server every pooled connection is dead, so the pool is cleared.
     private static TimeSpan PauseAfter(int tried, MainDatabase database)
     {
         database.Postgres.Clear();

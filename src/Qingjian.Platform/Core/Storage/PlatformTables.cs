@@ -10,7 +10,7 @@ using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>The tables that every module's transaction may write: audit, outbox, inbox, evidence queue, time lines, turns and papers.</summary>
+/// <summary>The tables that every module's transaction may write: audit, outbox, inbox, evidence queue, history, inbox entries and papers.</summary>
 internal static class PlatformTables
 {
     public static void Map(ModelBuilder model)
@@ -97,7 +97,7 @@ internal static class PlatformTables
     }
 }
 
-/// <summary>A line waiting for, or standing in, the evidence log.</summary>
+/// <summary>An entry that is queued for the evidence log or already in it.</summary>
 public sealed class EvidenceRow
 {
     /// <summary>Order of entry.</summary>
@@ -119,7 +119,7 @@ public sealed class EvidenceRow
     /// <summary>Person id of the actor.</summary>
     public required string Actor { get; init; }
 
-    /// <summary>Server time of the act.</summary>
+    /// <summary>Server time of the action.</summary>
     public DateTimeOffset At { get; init; }
 
     /// <summary>SHA-256 of the content, hexadecimal.</summary>
@@ -137,7 +137,7 @@ public sealed class EvidenceRow
     /// <summary>Salt, so that equal contents do not show as equal; empty for a file, whose digest is also its name.</summary>
     public required string Salt { get; init; }
 
-    /// <summary>The JSON text that was digested behind the salt; null for files and batches, and once the record was erased.</summary>
+    /// <summary>The JSON text that was digested with the salt; null for files and batches, and once the record was erased.</summary>
     public string? Content { get; init; }
 
     /// <summary>Division of the object: who may see the content. The entry in the log is public.</summary>

@@ -4,18 +4,18 @@ using Npgsql;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>The open lines to one PostgreSQL server, so that they can be cut from our side. The driver has no way to do it: it cancels by asking the server,
-/// so on one that has fallen silent a command waits out its time limit and that of the cancelling, and a command without a limit waits for ever.</summary>
+/// <summary>The open sockets to one PostgreSQL server, so that the program can shut them down. The driver cannot do this: it cancels by asking the server. On
+/// an unresponsive server a command therefore waits for its own timeout and that of the cancellation, and a command without a timeout waits for ever.</summary>
 internal sealed class PostgresConnections
 {
     private const string Connector = "Npgsql.Internal.NpgsqlConnector, Npgsql";
 
     private readonly ConditionalWeakTable<Socket, PostgresConnections> sockets = [];
 
-    /// <param name="connection">Just opened. Its line is forgotten by itself once it is closed.</param>
+    /// <param name="connection">Just opened. Its socket is forgotten automatically once it is closed.</param>
     public void Add(NpgsqlConnection connection) => sockets.TryAdd(SocketOf(ConnectorOf(connection)), this);
 
-    /// <summary>Whoever waits on one of them gets an <see cref="NpgsqlException"/> at once.</summary>
+    /// <summary>Shuts down all sockets. Any command waiting on one gets an <see cref="NpgsqlException"/> at once.</summary>
     public void Cut()
     {
         foreach (var (socket, _) in sockets)
@@ -24,7 +24,7 @@ internal sealed class PostgresConnections
             {
                 socket.Shutdown(SocketShutdown.Both);
             }
-            // It has ended already.
+            // The socket is already closed.
             catch (Exception fault) when (fault is SocketException or ObjectDisposedException) { }
         }
     }

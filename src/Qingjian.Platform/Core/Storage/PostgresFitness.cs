@@ -6,12 +6,12 @@ namespace Qingjian.Platform.Core.Storage;
 /// is seen.</summary>
 public static class PostgresFitness
 {
-    /// <summary>The oldest version that one program can work with. All SQL keeps to it.</summary>
+    /// <summary>The oldest version that a single program can work with. All SQL is compatible with it.</summary>
     internal const int OldestMajor = 12;
 
     private const int RecommendedMajor = 15;
 
-    /// <summary>What the administrator is told of a version that works but is not recommended; otherwise null.</summary>
+    /// <summary>The warning for the administrator about a version that works but is not recommended; otherwise null.</summary>
     public static string? Warning(Version version) =>
         version.Major < RecommendedMajor
             ? $"PostgreSQL {version} 版本较旧：可以单机使用，但只做过部分测试，也不能组成集群。建议升级到 {RecommendedMajor} 或更新的版本。"
@@ -41,7 +41,7 @@ public static class PostgresFitness
             );
     }
 
-    /// <summary>Refuses a server that cannot keep the promise.</summary>
+    /// <summary>Refuses a server that cannot guarantee that committed data survive.</summary>
     /// <param name="connection">Open; settings of its role and database count.</param>
     /// <exception cref="UnfitStoreException">The server is too old, or a setting is off.</exception>
     public static void Demand(NpgsqlConnection connection)

@@ -9,8 +9,8 @@ public static class PostgresLock
     /// <summary>How long a start waits for the lock of a session that may be dead: longer than the server takes to notice.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(80);
 
-    // Without these the server keeps the session of a machine that lost power for two hours. Keepalives end a quiet line after a minute, the
-    // last setting one that went silent while the server was sending. They may stay with a pooled session, which they cannot harm.
+    // Without these settings the server keeps the session of a machine that lost power for two hours. Keepalives end an idle dead connection after a minute;
+    // the last setting ends one that died while the server was sending. The settings may stay on a pooled session, where they do no harm.
     private const string WatchTheLine = """
         SET tcp_keepalives_idle = 30; SET tcp_keepalives_interval = 10; SET tcp_keepalives_count = 3; SET tcp_user_timeout = 60000;
         """;
@@ -27,12 +27,12 @@ public static class PostgresLock
     }
 
     /// <summary>Waits until nobody holds any of the locks.</summary>
-    /// <param name="connection">Open, to ask by.</param>
+    /// <param name="connection">An open connection for the queries.</param>
     /// <param name="keys">Numbers of the locks.</param>
-    /// <param name="longest">After this it gives up.</param>
-    /// <param name="say">Told once, in Chinese, that and for whom it waits.</param>
+    /// <param name="longest">How long to wait before giving up.</param>
+    /// <param name="say">Called once with a Chinese message that says which session is being waited for.</param>
     /// <param name="ct">Cancels.</param>
-    /// <exception cref="UnfitStoreException">Somebody still holds one.</exception>
+    /// <exception cref="UnfitStoreException">A lock is still held after the timeout.</exception>
     public static async Task WaitUntilFree(NpgsqlConnection connection, long[] keys, TimeSpan longest, Action<string> say, CancellationToken ct)
     {
         var since = Stopwatch.GetTimestamp();

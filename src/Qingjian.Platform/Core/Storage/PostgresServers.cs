@@ -4,13 +4,13 @@ using Qingjian.Platform.Core.Http;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>Pooled connections to the PostgreSQL server that takes writes. Where the connection string names several, each is asked once a second
-/// and the primary is followed. The driver's own choice asks them one after the other, so that a machine without power
-/// would hold up every connection. Commands that still wait for a primary that was replaced fail at once.</summary>
+/// <summary>Pooled connections to the PostgreSQL server that takes writes. If the connection string names several servers, each is polled once a second and the
+/// primary is followed. The driver's own selection tries them one after another, so a machine without power would delay every connection. Commands that still
+/// wait for a replaced primary fail at once.</summary>
 public sealed class PostgresServers : DbDataSource
 {
-    // The time line counts promotions: a primary that was replaced and does not know it yet has a lower one.
-    // A synchronous standby counts for more, because a promotion that none has followed may be given up.
+    // PostgreSQL's timeline id counts promotions: a primary that was replaced and does not know it yet has a lower id. A synchronous standby counts for more,
+    // because a promotion that no standby has followed may be given up.
     private const long Followed = 1L << 32;
     private const string Rank = """
         SELECT CASE WHEN NOT pg_is_in_recovery() THEN ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint
@@ -24,17 +24,18 @@ public sealed class PostgresServers : DbDataSource
     private volatile Server? primary;
     private long primaryRank;
 
-    /// <summary>Reads the settings; with several servers it begins to ask them.</summary>
+    /// <summary>Reads the settings; with several servers it starts polling them.</summary>
     /// <param name="address">A connection string of Npgsql.</param>
-    /// <exception cref="ArgumentException">It cannot be read, or names no server.</exception>
+    /// <exception cref="ArgumentException">The connection string cannot be parsed, or names no server.</exception>
     public PostgresServers(string address)
     {
         var settings = Settings(address);
         var hosts = (settings.Host ?? "").Split(',', StringSplitOptions.TrimEntries);
-        // A line that went silent is noticed while nothing is written, and not by the first commit after.
+        // With keepalives a dead connection is noticed while it is idle, and not by the next commit.
         if (settings.KeepAlive == 0)
             settings.KeepAlive = 30;
-        // A commit that is cancelled while it waits for a standby ends as if it were done. Its answer is not waited for, so that it fails.
+        // A commit that is cancelled while it waits for a standby reports success. The reply to the cancellation is therefore not awaited, so that the commit
+        // fails.
         if (hosts.Length > 1)
             (settings.CancellationTimeout, settings.TargetSessionAttributes) = (-1, null);
         servers = [.. hosts.Select(host => new Server(new NpgsqlConnectionStringBuilder(settings.ToString()) { Host = host }.ToString()))];
@@ -46,7 +47,7 @@ public sealed class PostgresServers : DbDataSource
     }
 
     /// <summary>Connection string of the primary, with its password.</summary>
-    /// <exception cref="NpgsqlException">No server is the primary; so with all that connects here.</exception>
+    /// <exception cref="NpgsqlException">No server is the primary. The same applies to every member here that connects.</exception>
     public override string ConnectionString => Primary.Address;
 
     /// <summary>Whether the connection string names more than one server.</summary>
@@ -65,7 +66,7 @@ public sealed class PostgresServers : DbDataSource
 
     /// <summary>Reads a connection string that the bureau gave. GSS encryption is off unless it is asked for: the driver would try it first,
     /// which logs errors or hangs on a machine without Kerberos. A server on another machine has to prove who it is, whatever the string says.</summary>
-    /// <exception cref="ArgumentException">It cannot be read.</exception>
+    /// <exception cref="ArgumentException">The connection string cannot be parsed.</exception>
     public static NpgsqlConnectionStringBuilder Settings(string address)
     {
         var settings = new NpgsqlConnectionStringBuilder(address);
@@ -93,7 +94,7 @@ public sealed class PostgresServers : DbDataSource
             ? (server[..colon].Trim('[', ']'), server[(colon + 1)..])
             : (server.Trim('[', ']'), settings.Port.ToString(CultureInfo.InvariantCulture));
 
-    /// <summary>Whether a connection failed because the server did not prove who it is. The driver says so only in words.</summary>
+    /// <summary>Whether a connection failed because the server did not prove its identity. The driver reports this only in its message text.</summary>
     public static bool IsUnverified(Exception fault) =>
         fault is NpgsqlException and not PostgresException
         && (
@@ -122,7 +123,7 @@ public sealed class PostgresServers : DbDataSource
     /// <summary>A command that takes a connection for as long as it runs.</summary>
     public new NpgsqlCommand CreateCommand(string? sql = null) => Primary.Pool.CreateCommand(sql);
 
-    /// <summary>Forgets the kept connections.</summary>
+    /// <summary>Clears the connection pools.</summary>
     public void Clear() => Array.ForEach(servers, server => server.Pool.Clear());
 
     /// <inheritdoc />
@@ -161,7 +162,7 @@ public sealed class PostgresServers : DbDataSource
                 await using var ask = asking.CreateCommand(Rank);
                 Hear(server, await ask.ExecuteScalarAsync(CancellationToken.None) as long?, null);
             }
-            // Whatever went wrong, the next look must come; whoever wants a connection is told the fault.
+            // Polling must continue whatever went wrong. The fault is reported to callers that ask for a connection.
             catch (Exception fault)
             {
                 Hear(server, null, fault);
@@ -170,7 +171,7 @@ public sealed class PostgresServers : DbDataSource
         }
     }
 
-    // A primary that does not answer stays the primary until another is: it may only be busy.
+    // A primary that does not answer stays the primary until another server takes over, because it may only be busy.
     private void Hear(Server server, long? rank, Exception? fault)
     {
         lock (choosing)
@@ -194,7 +195,7 @@ public sealed class PostgresServers : DbDataSource
         }
     }
 
-    // A refusal, such as of the password, says more than a server that is away.
+    // A rejection, such as a wrong password, is more informative than an unreachable server.
     private Exception Absence()
     {
         var faults = servers.Select(server => server.Fault).OfType<Exception>().ToList();
@@ -207,8 +208,8 @@ public sealed class PostgresServers : DbDataSource
         public Server(string address)
         {
             Address = address;
-            // A reset would make the server plan its functions, triggers and checks of foreign keys again at each use of a connection.
-            // Whoever changes the settings of a pooled session, or takes a lock for it, undoes that himself.
+            // A reset would make the server plan its functions, triggers and foreign key checks again at each use of a connection. Code that changes the
+            // settings of a pooled session, or takes a lock for it, must undo that itself.
             var builder = new NpgsqlDataSourceBuilder(address) { ConnectionStringBuilder = { NoResetOnClose = true } };
             Pool = builder.UsePhysicalConnectionInitializer(Lines.Add, Add).Build();
 

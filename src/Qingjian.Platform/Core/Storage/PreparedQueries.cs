@@ -8,7 +8,8 @@ public static class PreparedQueries
 {
     private const string Tag = "prepared";
 
-    /// <summary>Only for a very frequent query whose best plan is the same for all values, such as a look-up by key. That of an access filter is not.</summary>
+    /// <summary>Only for a very frequent query whose best plan is the same for all values, such as a look-up by key. The best plan of an access filter does
+    /// depend on the values.</summary>
     public static IQueryable<T> Prepared<T>(this IQueryable<T> query) => query.TagWith(Tag);
 
     internal sealed class Prepare : DbCommandInterceptor

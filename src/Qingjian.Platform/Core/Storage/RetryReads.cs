@@ -3,12 +3,12 @@ using Npgsql;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>Reads again where PostgreSQL ended the line: after its restart each kept connection is dead and would cost somebody an error. Nothing is written
-/// twice: what changes rows, or runs in a transaction, is told as it failed.</summary>
+/// <summary>Retries a read when PostgreSQL closed the connection: after a restart of the server every pooled connection is dead and would cause an error for
+/// somebody. Nothing is written twice: a command that changes rows, or runs in a transaction, reports its failure.</summary>
 internal sealed class RetryReads(ExecutionStrategyDependencies dependencies, PostgresServers connections)
     : ExecutionStrategy(dependencies, maxRetryCount: 4, maxRetryDelay: TimeSpan.FromSeconds(1))
 {
-    // Else whole results would be held in memory, and transactions of our own be refused.
+    // If this were true, whole results would be buffered in memory and our own transactions would be refused.
     public override bool RetriesOnFailure => false;
 
     protected override bool ShouldRetryOn(Exception exception) =>

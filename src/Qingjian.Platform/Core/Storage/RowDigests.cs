@@ -2,10 +2,10 @@ using Microsoft.EntityFrameworkCore.ChangeTracking;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>Digests of changed rows: the trail proves what changed without holding it.</summary>
+/// <summary>Digests of changed rows: the audit log proves what changed without storing the values.</summary>
 internal static class RowDigests
 {
-    /// <summary>Its own id, and those of the rows it hangs on.</summary>
+    /// <summary>The row's own id, and the ids of the rows that it refers to.</summary>
     public static IEnumerable<string> Ids(EntityEntry entry) =>
         entry
             .Metadata.GetKeys()

@@ -2,10 +2,10 @@ using Qingjian.Evidence.Entries;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>What one commit wrote into a vouched row, as the evidence log keeps it.</summary>
+/// <summary>What one commit wrote into a tamper-evident row, as the evidence log stores it.</summary>
 /// <param name="Row">Table and key, e.g. <c>matters_recording/9b1d…</c>.</param>
 /// <param name="Columns">Digest of each column that was written; null when the row was removed.</param>
-/// <param name="Late">An earlier build stored the row: this is how it stood at the first start of one that vouches for it.</param>
+/// <param name="Late">An earlier build stored the row. The record shows its state at the first start of a build that treats it as tamper-evident.</param>
 internal sealed record RowRecord(string Row, IReadOnlyDictionary<string, string>? Columns, bool Late = false)
 {
     /// <summary>Object type of these entries. Their object id is that of the row's owner, so they are sealed with it and stay out of its bundle.</summary>
@@ -16,7 +16,7 @@ internal sealed record RowRecord(string Row, IReadOnlyDictionary<string, string>
     /// <summary>How the text of each record of a row begins.</summary>
     public static string Opening(string row) => $"{{\"row\":\"{row}\",";
 
-    /// <summary>Null for one that was damaged; that is named where its digest is checked.</summary>
+    /// <summary>Returns null for a damaged record. The damage is reported where the record's digest is checked.</summary>
     public static RowRecord? Read(string? content)
     {
         try

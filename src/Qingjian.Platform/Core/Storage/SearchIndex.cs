@@ -14,8 +14,8 @@ public sealed class SearchIndexAttribute(params string[] fields) : Attribute
     public IReadOnlyList<string> Fields { get; } = fields;
 }
 
-/// <summary>Conditions that lead PostgreSQL to a search index. They stand beside the real condition, and every row that meets it meets them too, so they
-/// never change a result. On SQLite they are left out of the SQL.</summary>
+/// <summary>Conditions that make PostgreSQL use a search index. They are added to the real condition, and every row that meets the real condition meets them
+/// too, so they never change a result. On SQLite they are left out of the SQL.</summary>
 internal static class SearchIndex
 {
     private static readonly MethodInfo PairsMethod = ((Delegate)Pairs).Method;
@@ -38,8 +38,8 @@ internal static class SearchIndex
         return rows.Where(Expression.Lambda<Func<T, bool>>(Expression.Call(((Delegate)Holds).Method, pairs, parameter.Body), row));
     }
 
-    /// <summary>The same rows without the index, which reads all matches before it gives the first. Where they are many, or their ids are known, another
-    /// index is quicker.</summary>
+    /// <summary>The same rows without the search index, which reads all matches before it returns the first. If the matches are many, or their ids are known,
+    /// another index is quicker.</summary>
     public static IQueryable<T> WithoutSearchIndex<T>(this IQueryable<T> rows) => rows.Provider.CreateQuery<T>(new Remover().Visit(rows.Expression));
 
     public static void Map(ModelBuilder model, bool postgres)

@@ -7,10 +7,10 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>A row that the search box finds although it has no life. Its module names it with <see cref="SearchedTable"/>.</summary>
+/// <summary>A row that the search box finds although it has no state machine. Its module declares it with <see cref="SearchedTable"/>.</summary>
 public interface ISearched : IDivisionScoped
 {
-    /// <summary>Its own, or that of the thing of which it knows further numbers.</summary>
+    /// <summary>The row's own id, or that of the entity for which it holds additional numbers.</summary>
     string Id { get; }
 }
 
@@ -20,24 +20,24 @@ public interface ISearched : IDivisionScoped
 /// <param name="Db">The context of a request that maps them.</param>
 public sealed record SearchedTable(Type Thing, string At, Func<IServiceProvider, ModuleDb> Db);
 
-/// <summary>A thing in the one search index, written with the thing. It holds more words than a list may show, so it only chooses whom the lists are asked
-/// about.</summary>
+/// <summary>An entity's row in the shared search index, written with the entity. It holds more words than a list may show, so it only selects the candidates
+/// that the lists are then queried for.</summary>
 [SearchIndex(nameof(Words))]
 internal sealed class SearchRow
 {
-    // The trigger of SQLite takes time by the square of it.
+    // The time that SQLite's trigger takes grows with the square of the length.
     private const int Longest = 6_000;
     private static readonly ConcurrentDictionary<IEntityType, IProperty[]> Searched = [];
     private static readonly string[] OfTurn = [nameof(TurnRow.Title), nameof(TurnRow.Matter), nameof(TurnRow.FromWhom), nameof(TurnRow.Tag)];
 
-    /// <summary>The order in which things were made.</summary>
+    /// <summary>The order in which entities were created.</summary>
     public long Position { get; init; }
 
-    /// <summary>Name of its class.</summary>
+    /// <summary>The name of the entity's class.</summary>
     public required string Thing { get; init; }
     public required string ThingId { get; init; }
 
-    /// <summary>Its division; empty where people beyond that may see it.</summary>
+    /// <summary>The entity's division; empty if people outside that division may see it.</summary>
     public string Area { get; set; } = "";
 
     /// <summary>Its numbers and texts in lower case, each ending a line.</summary>
@@ -59,14 +59,14 @@ internal sealed class SearchRow
 
     public SearchRow Saying(Type entity, string division, string guests, IEnumerable<string?> texts)
     {
-        // The short ones first, which are its numbers and names.
+        // The short texts come first, because they are the entity's numbers and names.
         var lines = texts.Where(text => !string.IsNullOrEmpty(text)).Distinct().OrderBy(text => text!.Length).Select(text => $"{text}\n");
         var words = string.Concat(lines).ToLowerInvariant();
         (Area, Words) = (guests.Length > 0 || entity.IsAssignableTo(typeof(IInstallationWide)) ? "" : division, words[..Math.Min(words.Length, Longest)]);
         return this;
     }
 
-    /// <summary>The rows that a commit adds, changes or removes. Most acts change no word, and cost no query.</summary>
+    /// <summary>The index rows that a commit adds, changes or removes. Most actions change no indexed word and cost no query.</summary>
     public static async Task<List<SearchRow>> Of(ModuleDb db, IEnumerable<EntityEntry> changed, IReadOnlyList<TurnRow> entries, CancellationToken ct)
     {
         var titled = entries.Where(inboxEntry => inboxEntry.Ordinal == 0).ToLookup(inboxEntry => inboxEntry.ObjectId);

@@ -1,7 +1,7 @@
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>A source that bears a label now. The register of sources makes the labels and shows their members to every room, so that whatever belongs to
-/// a source can be chosen by them (<see cref="ModuleDb.Segment"/>).</summary>
+/// <summary>A source that currently has a label. The register of sources assigns the labels and shows their members to every module, so that whatever belongs
+/// to a source can be filtered by label (<see cref="ModuleDb.Segment"/>).</summary>
 public sealed class SegmentMember
 {
     /// <summary>Name of the label.</summary>

@@ -10,7 +10,7 @@ public static class SerialFloor
     // Above what a series reaches in a year, and low enough for six digits until the year ends.
     private const int Min = 100_000;
 
-    // An order bears the year of the day that was judged, so January still takes numbers of the year before.
+    // An order is numbered in the year of the day that was judged, so January still takes numbers of the year before.
     private const int DaysBack = 31;
 
     // A series without a year is counted under the year 0, and its minutes from the start of this one.

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore.Diagnostics;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>Puts WAL and synchronous=FULL on each connection to the house file, and reads the answer back: what is committed is on disk.</summary>
+/// <summary>Sets WAL and synchronous=FULL on each connection to the main database file, and reads the answer back: what is committed is on disk.</summary>
 internal sealed class SqliteDurability : DbConnectionInterceptor
 {
     // The pool hands out the same native connection for query after query, and the settings stay on it.

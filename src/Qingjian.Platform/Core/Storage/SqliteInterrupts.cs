@@ -7,7 +7,8 @@ using SQLitePCL;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>Ends the query of a person who has gone away. SQLite by itself reads on, and whoever reloads a slow page would start one more each time.</summary>
+/// <summary>Interrupts the query of a user who has cancelled the request. SQLite by itself would keep reading, and each reload of a slow page would start one
+/// more query.</summary>
 internal sealed class SqliteInterrupts : DbCommandInterceptor
 {
     private readonly ConcurrentDictionary<Guid, CancellationTokenRegistration> reading = new();
@@ -47,7 +48,7 @@ internal sealed class SqliteInterrupts : DbCommandInterceptor
         return Task.CompletedTask;
     }
 
-    /// <summary>Whether a fault is the end of such a query.</summary>
+    /// <summary>Whether an exception comes from an interrupted query.</summary>
     public static bool Ended(Exception fault) => fault is SqliteException { SqliteErrorCode: raw.SQLITE_INTERRUPT };
 
     private void End(Guid command)
@@ -56,7 +57,7 @@ internal sealed class SqliteInterrupts : DbCommandInterceptor
             watch.Dispose();
     }
 
-    /// <summary>Keeps it out of the log of errors.</summary>
+    /// <summary>Keeps interrupted queries out of the error log.</summary>
     internal sealed class Detector : IExceptionDetector
     {
         public bool IsCancellation(Exception exception, CancellationToken ct = default) =>

@@ -1,15 +1,15 @@
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>The native SQLite library. Up to 3.51.2 it may damage a file when two connections commit or checkpoint at the same moment
-/// (sqlite.org, wal.html, "The WAL-Reset Bug"), which our writers do; 3.50.7 and 3.44.6 were mended as well.</summary>
+/// <summary>The native SQLite library. Up to 3.51.2 it may damage a file when two connections commit or checkpoint at the same moment (sqlite.org, wal.html,
+/// "The WAL-Reset Bug"), which our writers do; 3.50.7 and 3.44.6 have the fix as well.</summary>
 internal static class SqliteLibrary
 {
     private static readonly Version Mended = new(3, 51, 3);
     private static readonly Version[] BackPorts = [new(3, 50, 7), new(3, 44, 6)];
 
     /// <summary>Refuses a library with the fault.</summary>
-    /// <param name="version">As the library tells it, e.g. <c>3.53.4</c>.</param>
-    /// <exception cref="UnfitStoreException">It has the fault.</exception>
+    /// <param name="version">As the library reports it, e.g. <c>3.53.4</c>.</param>
+    /// <exception cref="UnfitStoreException">The library has the bug.</exception>
     public static void Demand(string version)
     {
         var found = Version.Parse(version);

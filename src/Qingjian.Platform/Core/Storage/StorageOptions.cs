@@ -2,7 +2,7 @@ using System.ComponentModel.DataAnnotations;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>Where the house keeps its data (configuration section <c>Storage</c>).</summary>
+/// <summary>Where the installation stores its data (configuration section <c>Storage</c>).</summary>
 public sealed class StorageOptions
 {
     /// <summary>Embedded (SQLite files, default) or Postgres.</summary>
@@ -33,7 +33,7 @@ public sealed class StorageOptions
     public string? LocalLawFolder { get; internal set; }
 }
 
-/// <summary>Which engine holds the house's tables.</summary>
+/// <summary>Which engine holds the tables of the main database.</summary>
 public enum StorageKind
 {
     /// <summary>SQLite files in the data folder.</summary>

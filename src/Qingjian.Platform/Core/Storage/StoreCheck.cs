@@ -2,7 +2,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>Whether the database of house data answers.</summary>
+/// <summary>Whether the database of business data responds.</summary>
 internal sealed class StoreCheck(MainDatabase database) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken ct = default)

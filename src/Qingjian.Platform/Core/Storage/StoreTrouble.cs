@@ -3,7 +3,7 @@ using Npgsql;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>Tells what passes when the disk or the database is well again from a fault of the program. Causes are looked at too, however deep.</summary>
+/// <summary>Distinguishes temporary disk or database trouble from a fault of the program. Inner exceptions are examined too, at any depth.</summary>
 public static class StoreTrouble
 {
     private const int NoSpace = 28,
@@ -16,7 +16,7 @@ public static class StoreTrouble
         Full = 13,
         CannotOpen = 14;
 
-    /// <summary>Whether a file or a database could not be written for want of room. Nothing of that write was kept.</summary>
+    /// <summary>Whether a file or a database could not be written for lack of space. Nothing of that write was stored.</summary>
     public static bool IsDiskFull(this Exception fault) =>
         fault
             is IOException { HResult: NoSpace or OverQuota }
@@ -24,13 +24,13 @@ public static class StoreTrouble
                 or PostgresException { SqlState: PostgresErrorCodes.DiskFull }
         || fault.InnerException?.IsDiskFull() == true;
 
-    /// <summary>Whether the database cannot be reached, is starting or stopping, takes no writes or has a failing disk. A write that ended so may have been
-    /// kept.</summary>
+    /// <summary>Whether the database cannot be reached, is starting or stopping, takes no writes or has a failing disk. A write that failed in this way may
+    /// still have been stored.</summary>
     public static bool IsStoreAway(this Exception fault) =>
         fault switch
         {
             SqliteException sqlite => sqlite.SqliteErrorCode is Busy or ReadOnly or DiskError or CannotOpen,
-            // Class 08 is of the connection, 57P of a server that is stopped or started.
+            // Class 08 covers connection errors, and 57P a server that is stopping or starting.
             PostgresException said => said.SqlState
                 is ['0', '8', ..]
                     or ['5', '7', 'P', ..]

@@ -3,13 +3,13 @@ using System.Text.Json.Serialization;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>The one way the house writes JSON: camelCase, enums as camelCase words, Chinese as it is.</summary>
+/// <summary>The program's single JSON format: camelCase, enums as camelCase strings, Chinese unescaped.</summary>
 public static class StoredJson
 {
     /// <summary>Shared options; never changed after start.</summary>
     public static JsonSerializerOptions Options { get; } = Apply(new JsonSerializerOptions(JsonSerializerDefaults.Web));
 
-    /// <summary>Puts the house's habits on <paramref name="options"/>.</summary>
+    /// <summary>Applies the program's JSON conventions to <paramref name="options"/>.</summary>
     public static JsonSerializerOptions Apply(JsonSerializerOptions options)
     {
         options.Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping;

@@ -3,17 +3,18 @@ using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>SQLite keeps U+0000 and half of a surrogate pair in some way, and PostgreSQL refuses them. What a caller sends with one is refused at the edge.
-/// What comes by another way, such as a packet, a phone's sealed note or a title that was cut, is stored with U+FFFD in its place on both.</summary>
+/// <summary>SQLite stores U+0000 and unpaired surrogates in some form, and PostgreSQL refuses them. A request that contains one is refused at the HTTP edge.
+/// Text that arrives by another way, such as a packet, a phone's sealed note or a truncated title, is stored on both engines with U+FFFD in its
+/// place.</summary>
 internal static class StoredText
 {
-    /// <summary>The text itself where both stores can keep it.</summary>
+    /// <summary>Replaces unstorable characters. Text that both engines can store is returned unchanged.</summary>
     public static string Mended(string text) =>
         text.Contains('\0', StringComparison.Ordinal) || text.AsSpan().ContainsAnyInRange('\uD800', '\uDFFF')
             ? string.Concat(text.EnumerateRunes().Select(sign => sign.Value == 0 ? Rune.ReplacementChar : sign))
             : text;
 
-    /// <summary>Mends the texts of a row that are about to be written. Those that are encrypted first need none.</summary>
+    /// <summary>Sanitises the texts of a row that are about to be written. Texts that are encrypted first do not need it.</summary>
     public static void Mend(EntityEntry row)
     {
         if (row.State is not (EntityState.Added or EntityState.Modified))

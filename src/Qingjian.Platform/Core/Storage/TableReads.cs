@@ -3,14 +3,14 @@ using Microsoft.EntityFrameworkCore.Diagnostics;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>Collects the tables that are read while one shared answer is worked out.</summary>
+/// <summary>Collects the tables that are read while one shared answer is computed.</summary>
 /// <param name="personId">Who asks.</param>
 internal sealed partial class TableReads(string personId)
 {
     private static readonly AsyncLocal<TableReads?> Running = new();
     private readonly HashSet<string> tables = new(StringComparer.Ordinal);
 
-    /// <summary>That of the answer which is being worked out; it ends with the asynchronous method that sets it.</summary>
+    /// <summary>The collector of the answer that is being computed. It lasts until the asynchronous method that sets it ends.</summary>
     public static TableReads? Current
     {
         get => Running.Value;
@@ -70,5 +70,5 @@ internal sealed partial class TableReads(string personId)
 
 /// <summary>Names the tables behind a view that queries read. Register one for each view, as a singleton.</summary>
 /// <param name="View">Its name in the database.</param>
-/// <param name="Tables">A write to one of them may change it.</param>
+/// <param name="Tables">A write to one of these tables may change the view.</param>
 public sealed record ViewOver(string View, params string[] Tables);

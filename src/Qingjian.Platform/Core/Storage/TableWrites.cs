@@ -13,7 +13,7 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
 
     private const string Any = "*";
 
-    // Writes to turns are told apart by their thing, and the latest of them are remembered.
+    // Writes to inbox entries are distinguished by their entity, and the latest of them are remembered.
     private const string Turns = "platform_turn";
     private const string TurnsOfThing = $"{Turns}:#";
     private const int MaxTurns = 10_000;
@@ -29,7 +29,7 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
     /// <summary>A number that grows with every write.</summary>
     public long Moment => Interlocked.Read(ref moment);
 
-    /// <summary>Whether a table was written after a moment; with a state, whether a row that was or now is in that state may have been.</summary>
+    /// <summary>Whether a table was written after a moment. With a state: whether a row that was or now is in that state may have been written.</summary>
     public bool Since(long then, string table, string? state = null) =>
         Last(Any) > then || (state is null ? Last(table) : Math.Max(Last($"{table}:{state}"), Last($"{table}:{Any}"))) > then;
 
@@ -46,12 +46,12 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
                 written[write] = now;
             if (turns.Count > MaxTurns)
                 written[$"{Turns}:{Any}"] = Math.Max(Last($"{Turns}:{Any}"), turns.Dequeue().Moment);
-            // Last, so that whoever sees this moment also sees what was written at it.
+            // The moment is published last, so that whoever sees it also sees what was written at it.
             Interlocked.Exchange(ref moment, now);
         }
     }
 
-    /// <summary>The present moment, and the things whose turns were written after an earlier one; null when it may have been any.</summary>
+    /// <summary>The present moment, and the entities whose inbox entries were written after an earlier moment; null when it may have been any entity.</summary>
     public (long Moment, List<string>? Ids) TurnsSince(long then)
     {
         lock (turns)
@@ -63,7 +63,7 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
             );
     }
 
-    /// <summary>A context has written rows of a table, in whatever states.</summary>
+    /// <summary>Records that a context has written rows of a table, in unknown states.</summary>
     public void Wrote(DbContext db, string table)
     {
         uncommitted.GetOrCreateValue(db).Add($"{table}:{Any}");
@@ -118,7 +118,7 @@ internal sealed partial class TableWrites : IDbCommandInterceptor, IDbTransactio
         return Task.CompletedTask;
     }
 
-    // A commit whose answer was lost may have been done.
+    // A commit whose reply was lost may have succeeded.
     public Task TransactionFailedAsync(DbTransaction transaction, TransactionErrorEventData eventData, CancellationToken ct = default) =>
         TransactionCommittedAsync(transaction, eventData, ct);
 

@@ -6,26 +6,26 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>The table of a type that bears <see cref="TamperEvidentAttribute"/>. Digests are taken of values as they lie in the store, so a later build that
-/// would word a column otherwise still finds it whole. Of an encrypted column the clear value counts, so a new key changes no digest.</summary>
+/// <summary>The table of a type that has <see cref="TamperEvidentAttribute"/>. Digests are taken of values in their stored form, so a later build that would
+/// format a column differently still finds it intact. For an encrypted column the clear value counts, so a new key changes no digest.</summary>
 internal sealed class TamperEvidentTable(IEntityType type, TamperEvidentAttribute vouched)
 {
     public string Name => type.GetTableName()!;
     public string OwnerType => vouched.OwnerType;
 
-    // The version says nothing of the evidence, and a merger of sources moves rows to another enterprise beside the gate.
+    // The version says nothing about the evidence, and a merger of sources moves rows to another enterprise without going through ModuleDb.Commit.
     private IEnumerable<IProperty> Columns =>
         type.GetProperties().Where(column => column.Name is not (nameof(IVersioned.Version) or nameof(IOfEnterprise.EnterpriseId)));
 
-    /// <summary>Null for a type that is not vouched for.</summary>
+    /// <summary>Null for a type that is not tamper-evident.</summary>
     public static TamperEvidentTable? Of(IEntityType type) => type.ClrType.GetCustomAttribute<TamperEvidentAttribute>() is { } vouched ? new(type, vouched) : null;
 
-    /// <summary>Those of all modules.</summary>
+    /// <summary>The tamper-evident tables of all modules.</summary>
     public static List<TamperEvidentTable> All(IServiceProvider scope) =>
         [.. scope.GetServices<TablesOf>().SelectMany(tables => tables.Learn(scope).GetEntityTypes()).Select(Of).OfType<TamperEvidentTable>()];
 
-    /// <summary>What the pending change writes into a row; null when it is nothing that is vouched for. Of a changed row only the columns that are written
-    /// count: an act must not vouch for what somebody altered in the others.</summary>
+    /// <summary>What the pending change writes into a row; null when it writes nothing tamper-evident. Of a changed row only the written columns count: an
+    /// action must not certify what somebody altered in the others.</summary>
     public EvidenceItem? Written(EntityEntry entry)
     {
         var written = Columns.Where(column => entry.State == EntityState.Added || entry.Property(column).IsModified).ToList();
@@ -59,7 +59,7 @@ internal sealed class TamperEvidentTable(IEntityType type, TamperEvidentAttribut
     private static string Digest(object? value) =>
         value is null or DBNull ? "" : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Text(value))).AsSpan(0, 16));
 
-    // SQLite gives a truth back as a number, and a negative nought as nought.
+    // SQLite returns a boolean as a number, and negative zero as zero.
     private static string Text(object? value) =>
         value switch
         {

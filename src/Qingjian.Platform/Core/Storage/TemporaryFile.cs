@@ -3,9 +3,9 @@ namespace Qingjian.Platform.Core.Storage;
 /// <summary>Files without a name, for what is too large to be made in memory.</summary>
 public static class TemporaryFile
 {
-    /// <summary>An empty file whose name is gone already: the disk forgets it when it is closed, and also when the program dies. It does not grow into the
+    /// <summary>Opens an empty file that is already unlinked, so its space is freed when it is closed or the program dies. It does not grow into the
     /// <see cref="DiskReserve"/>.</summary>
-    /// <param name="folder">On which disk; that of the system's temporary files when null.</param>
+    /// <param name="folder">Decides the disk; the system's temporary folder when null.</param>
     /// <exception cref="IOException">The disk is full or cannot be written.</exception>
     public static FileStream Open(string? folder = null)
     {
@@ -16,7 +16,7 @@ public static class TemporaryFile
         return file;
     }
 
-    /// <summary>The same for one that only takes room.</summary>
+    /// <summary>Creates an unlinked file that only occupies space.</summary>
     internal static FileStream Taking(string folder, long bytes)
     {
         var path = PathIn(folder);

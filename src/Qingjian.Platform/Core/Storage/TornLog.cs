@@ -2,8 +2,8 @@ using System.Buffers.Binary;
 
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>A write-ahead log of SQLite that goes on behind its last whole commit. SQLite drops that rest in silence: rightly after a power cut, but also
-/// when a disk has damaged commits that were answered. The format is described at the head of SQLite's <c>wal.c</c>.</summary>
+/// <summary>A SQLite write-ahead log that continues after its last complete commit. SQLite silently drops that tail: rightly after a power cut, but also when a
+/// disk has damaged commits that were acknowledged. The format is described at the head of SQLite's <c>wal.c</c>.</summary>
 /// <param name="Path">The file.</param>
 /// <param name="Offset">The first byte that is dropped.</param>
 public sealed record TornLog(string Path, long Offset)
@@ -11,7 +11,7 @@ public sealed record TornLog(string Path, long Offset)
     private const int HeaderBytes = 32,
         FrameHeaderBytes = 24;
 
-    /// <summary>Those of a data folder, which nobody may have open. A log that was cut exactly between two commits looks whole.</summary>
+    /// <summary>Finds the torn logs of a data folder, which nobody may have open. A log that was cut exactly between two commits looks complete.</summary>
     public static IReadOnlyList<TornLog> In(string folder) => [.. Directory.EnumerateFiles(folder, "*.db-wal").Select(Find).OfType<TornLog>()];
 
     /// <summary>Chinese, for the operator.</summary>
@@ -19,7 +19,7 @@ public sealed record TornLog(string Path, long Offset)
         $"{Path} 从偏移 {Offset} 字节起没有写完或已损坏，这一段不再读取，此前的记录都在。"
         + "断电、磁盘写满或程序被强行结束后出现一次是正常的；否则请检查磁盘，并请审计管理员做全面核验。";
 
-    // A command that closes the database last takes its log away; a disk that fails is named when the store is opened.
+    // Read errors are ignored: the last command to close the database deletes its log, and a failing disk is reported when the store is opened.
     private static TornLog? Find(string path)
     {
         try
@@ -50,7 +50,7 @@ public sealed record TornLog(string Path, long Offset)
         var (sound, more) = (true, false);
         while ((read = file.ReadAtLeast(frame, frame.Length, throwOnEndOfStream: false)) >= 16)
         {
-            // A log is written again from its head: frames with another salt are left over from before.
+            // SQLite reuses a log from its start, so frames with another salt are leftovers.
             var ours = frame[8..16].SequenceEqual(header[16..24]);
             more |= ours;
             sum.Add(frame[..8]);
@@ -62,7 +62,7 @@ public sealed record TornLog(string Path, long Offset)
         return more ? new(path, committed) : null;
     }
 
-    // It runs on from the header through all frames.
+    // The checksum is cumulative, from the header through all frames.
     private sealed class Checksum(bool bigEndian)
     {
         private uint first,

@@ -1,13 +1,13 @@
 namespace Qingjian.Platform.Core.Storage;
 
-/// <summary>A request whose body can be read, but holds a value that stands for nothing. Its act may still refuse it, by a code that programs know. It commits
-/// nothing, in any scope: where the act would take it, or breaks on it, the answer is 400.</summary>
+/// <summary>A request whose body can be parsed but holds a meaningless value. Its action may still refuse it, with a code that client programs know. The
+/// request commits nothing, in any scope: where the action would accept it, or fails on it, the response is 400.</summary>
 internal sealed class UnfitBody
 {
     private static readonly AsyncLocal<UnfitBody?> Present = new();
     private JsonException? fault;
 
-    /// <summary>Stands around each request.</summary>
+    /// <summary>Middleware that wraps each request.</summary>
     public static async Task Watch(HttpContext http, RequestDelegate next)
     {
         var body = Present.Value = new();
@@ -21,15 +21,15 @@ internal sealed class UnfitBody
         }
         finally
         {
-            // Work that the request set going may outlive it.
+            // Work that the request started may outlive it.
             body.fault = null;
         }
     }
 
-    /// <exception cref="JsonException">There is no request to remember it.</exception>
+    /// <exception cref="JsonException">There is no current request in which to record the fault.</exception>
     public static void Note(JsonException found) => (Present.Value ?? throw found).fault ??= found;
 
-    /// <exception cref="BadHttpRequestException">The present request has such a body.</exception>
+    /// <exception cref="BadHttpRequestException">The current request's body holds a meaningless value.</exception>
     public static void BarCommit()
     {
         if (Present.Value is { fault: not null } body)

@@ -23,7 +23,7 @@ internal static class LaterWork
         foreach (var record in records)
         {
             var (entity, isChanged) = (record.Entry.Entity as IStateful, changed.Contains(record));
-            // Of a thing that was there before, only what has changed counts: its time line also tells of imports that were taken back.
+            // For an entity that existed before, only actual changes count: its history also lists imports that were undone.
             if (!isChanged && !(record.Made && entity is not null))
                 continue;
             var later = (entity is null ? RowDigests.Ids(record.Entry) : [entity.Id]).SelectMany(id => lines[id]).OrderBy(line => line.At).ToList();
@@ -31,7 +31,7 @@ internal static class LaterWork
                 record.Reason ??= new(null, "", null, entity is null ? "导入以后改动过。" : "导入以后已经办理。", last.PersonName, last.At);
             else if (record.Made && entity is not null && issued.Contains(entity.Id))
                 record.Stays("导入以后已经出具文书。");
-            // What the program did by itself, such as ending what has expired, is nobody's work.
+            // What the program did automatically, such as ending what has expired, does not count as work.
             else if (isChanged && !(entity is not null && later.Count > 0 && record.Change.IsStillWritten(record.Entry)))
                 record.Stays("导入以后改动过，或者被后来的导入更改；后来的导入请先撤销。");
         }

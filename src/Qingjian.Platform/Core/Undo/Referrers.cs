@@ -4,18 +4,18 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Core.Undo;
 
-/// <summary>Finds what names a record that an import made, in the tables of all rooms. A column names an <c>ExamQuestion</c> when it is called
+/// <summary>Finds references to a record that an import created, in the tables of all modules. A column refers to an <c>ExamQuestion</c> when it is called
 /// <c>exam_question_id</c> or <c>question_id</c>, has a foreign key to it, or a rule says so.</summary>
 internal sealed class Referrers(ModuleDb db, ILookup<string, UndoRule> rules)
 {
-    // Columns that name things with a life of any kind.
+    // Columns that refer to entities of any type with a state machine.
     private static readonly string[] OfAnyThing = ["matter_id", "about_id", "owner_id", "thread_id"];
 
     private readonly Dictionary<IEntityType, List<Reference>> references = [];
     private readonly Dictionary<(string Table, string Column, string Value), int> stored = [],
         leaving = [];
 
-    /// <summary>Counts what names these records now.</summary>
+    /// <summary>Counts the current references to these records.</summary>
     public async Task Read(IEnumerable<ImportedRecord> records, CancellationToken ct)
     {
         stored.Clear();
@@ -25,7 +25,8 @@ internal sealed class Referrers(ModuleDb db, ILookup<string, UndoRule> rules)
             stored[(reference.Table!, reference.Column, value)] = count;
     }
 
-    /// <summary>Keeps those of the records of one row that anything names but they themselves and what is leaving already.</summary>
+    /// <summary>Keeps those records of one file row that are referenced by anything other than the row's own records and records already marked for
+    /// removal.</summary>
     public void Hold(IReadOnlyList<ImportedRecord> together)
     {
         var own = together.Where(each => each.Made).SelectMany(Names).CountBy(name => name).ToDictionary();
@@ -33,23 +34,23 @@ internal sealed class Referrers(ModuleDb db, ILookup<string, UndoRule> rules)
         foreach (var reference in references[record.Entry.Metadata].Where(each => each.Way == ReferenceWay.Holds))
         {
             var name = (reference.Table!, reference.Column, NameOf(record, reference));
-            // Which record it is stays untold: it may be a sealed case or a planned visit.
+            // The referring record is not named, because it may be a sealed case or a planned visit.
             if (stored.GetValueOrDefault(name) > own.GetValueOrDefault(name) + leaving.GetValueOrDefault(name))
                 record.Stays(reference.Why ?? "导入以后已经有别的记录用到它；那些记录也是导入的，请先撤销那次导入。");
         }
     }
 
-    /// <summary>A record is marked for removal, and still counted by the store.</summary>
+    /// <summary>Notes that a record is marked for removal but still counted by the database.</summary>
     public void Leaves(ImportedRecord record)
     {
         foreach (var name in Names(record))
             leaving[name] = leaving.GetValueOrDefault(name) + 1;
     }
 
-    /// <summary>The marked records are gone, or stay after all.</summary>
+    /// <summary>Called once the marked records have been removed, or stay after all.</summary>
     public void Forget() => leaving.Clear();
 
-    /// <summary>Removes with the next commit what was worked out from these records alone.</summary>
+    /// <summary>Removes, with the next commit, the rows that were derived from these records alone.</summary>
     public async Task RemoveDerived(IEnumerable<ImportedRecord> records, CancellationToken ct)
     {
         foreach (var same in records.Where(each => each.Made).GroupBy(each => each.Entry.Metadata))
@@ -85,7 +86,7 @@ internal sealed class Referrers(ModuleDb db, ILookup<string, UndoRule> rules)
             found.AddRange(
                 reference.Table is null ? (await db.TablesWith(reference.Column, ct)).Select(table => reference with { Table = table }) : [reference]
             );
-        // The inbox follows the things, and keeps none.
+        // Inbox entries are derived from the entities, and never prevent their removal.
         return references[type] = [.. found.Where(each => each.Table != "platform_turn").DistinctBy(each => (each.Table, each.Column))];
     }
 }

@@ -3,25 +3,25 @@ namespace Qingjian.Platform.Core.Undo;
 /// <summary>A row of an import, as the page names it.</summary>
 /// <param name="Place">E.g. 第3行; null where it is not known.</param>
 /// <param name="Name">What it is about.</param>
-/// <param name="Path">Console address of the thing, or of what rests on it.</param>
-/// <param name="Why">Why it stays.</param>
+/// <param name="Path">Console address of the entity, or of what depends on it.</param>
+/// <param name="Why">Why the row is kept.</param>
 /// <param name="By">Who worked on it last.</param>
-/// <param name="At">When he did.</param>
+/// <param name="At">When that person worked on it.</param>
 public sealed record UndoLine(string? Place, string Name, string? Path = null, string? Why = null, string? By = null, DateTimeOffset? At = null);
 
-/// <summary>Rows with the same fate: how many there are, and the first of them.</summary>
-/// <param name="max">How many are named.</param>
+/// <summary>Rows with the same outcome: how many there are, and the first of them.</summary>
+/// <param name="max">How many rows are listed.</param>
 public sealed class UndoLines(int max)
 {
     private readonly List<UndoLine> named = [];
 
-    /// <summary>All of them.</summary>
+    /// <summary>The number of all rows, listed or not.</summary>
     public int Count { get; private set; }
 
-    /// <summary>Those that come first in the file.</summary>
+    /// <summary>The listed rows: those that come first in the file.</summary>
     public IReadOnlyList<UndoLine> Named => named;
 
-    /// <summary>An import is taken back from its end, so each row stands before the ones so far.</summary>
+    /// <summary>An import is undone from its end, so each new row is inserted before the others.</summary>
     public void Add(UndoLine line)
     {
         Count++;
@@ -31,7 +31,7 @@ public sealed class UndoLines(int max)
     }
 }
 
-/// <summary>What taking an import back does, or would do.</summary>
+/// <summary>What undoing an import does, or would do.</summary>
 public sealed class UndoReport
 {
     private const int MaxNamed = 200,
@@ -46,10 +46,10 @@ public sealed class UndoReport
     /// <summary>Stored records that stay.</summary>
     public int Kept { get; private set; }
 
-    /// <summary>Rows of the file that made something new, which goes.</summary>
+    /// <summary>Rows of the file that created something new, which is removed.</summary>
     public UndoLines RemovedRows { get; } = new(MaxNamed);
 
-    /// <summary>Rows that changed something, which stands as before.</summary>
+    /// <summary>Rows that changed something, which is restored.</summary>
     public UndoLines RestoredRows { get; } = new(MaxNamed);
 
     /// <summary>Rows that were worked on since.</summary>
@@ -58,17 +58,17 @@ public sealed class UndoReport
     /// <summary>Rows that this call did not reach.</summary>
     public int Left { get; internal set; }
 
-    /// <summary>Where the next call goes on; null at the end.</summary>
+    /// <summary>Where the next call continues; null at the end.</summary>
     public long? Next { get; internal set; }
 
-    /// <summary>A row is taken back, with so many records.</summary>
+    /// <summary>Adds a row that is undone, with the numbers of its removed and restored records.</summary>
     public void Goes(UndoLine line, int removed, int restored)
     {
         (Removed, Restored) = (Removed + removed, Restored + restored);
         (restored > 0 ? RestoredRows : RemovedRows).Add(line);
     }
 
-    /// <summary>A row stays, with so many records.</summary>
+    /// <summary>Adds a row that is kept, with the number of its records.</summary>
     public void Stays(UndoLine line, int records = 1)
     {
         Kept += records;

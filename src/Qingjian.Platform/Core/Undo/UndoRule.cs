@@ -3,53 +3,53 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Undo;
 
-/// <summary>What a room knows about taking back the records of one table, beyond what <see cref="UndoTraces"/> sees by itself: what follows from them
-/// without naming their id. A table may have rules of several rooms, and most have none. Register it as a scoped <see cref="UndoRule"/>.</summary>
+/// <summary>What a module knows about undoing the records of one table, beyond what <see cref="UndoTraces"/> detects by itself: what depends on them without
+/// referring to their id. A table may have rules from several modules, and most have none. Register it as a scoped <see cref="UndoRule"/>.</summary>
 public abstract class UndoRule
 {
     /// <summary>The table, e.g. <c>ambient_site</c>.</summary>
     public abstract string Table { get; }
 
-    /// <summary>Several rows of a file use one such record. It keeps no row from going, and goes itself once nothing needs it.</summary>
+    /// <summary>Several rows of a file use one such record. It does not prevent a row from being undone, and is removed itself once nothing needs it.</summary>
     public virtual bool Shared => false;
 
-    /// <summary>The words of these rows are not for everybody who may take them back.</summary>
+    /// <summary>The text of these rows must not be shown to everybody who may undo them.</summary>
     public virtual bool Secret => false;
 
-    /// <summary>Columns that name such a record under another name than its own, or that mean something special.</summary>
+    /// <summary>Columns that refer to such a record under an unconventional name, or that have a special meaning.</summary>
     public virtual IReadOnlyList<Reference> References => [];
 
-    /// <summary>Console address of a record without a life.</summary>
+    /// <summary>Console address of a record without a state machine.</summary>
     public virtual string? PathOf(ImportedRecord record) => null;
 
-    /// <summary>Calls <see cref="ImportedRecord.Stays"/> on those that something rests on. It changes nothing.</summary>
+    /// <summary>Calls <see cref="ImportedRecord.Stays"/> on the records that something depends on. It changes nothing else.</summary>
     public virtual Task Hold(IReadOnlyList<ImportedRecord> records, CancellationToken ct) => Task.CompletedTask;
 
-    /// <summary>These are marked for removal or have their former values again. Whatever is changed here goes into the same commit.</summary>
+    /// <summary>Called when the records are marked for removal or have their former values again. Whatever is changed here goes into the same commit.</summary>
     public virtual Task Undoing(IReadOnlyList<ImportedRecord> records, CancellationToken ct) => Task.CompletedTask;
 
-    /// <summary>After that commit.</summary>
+    /// <summary>Called after the commit that undid the records.</summary>
     public virtual Task Undone(IReadOnlyList<ImportedRecord> records, CancellationToken ct) => Task.CompletedTask;
 }
 
-/// <summary>A column that names records of another table.</summary>
+/// <summary>A column that refers to records of another table.</summary>
 /// <param name="Table">Null for every table with such a column.</param>
 /// <param name="Column">The column.</param>
-/// <param name="Way">What it means for a record that is named there.</param>
-/// <param name="Why">Why that stays, in Chinese.</param>
-/// <param name="Property">By which the record is named, if not by its key.</param>
+/// <param name="Way">What a reference from this column means for the record.</param>
+/// <param name="Why">Why the referenced record is kept, in Chinese.</param>
+/// <param name="Property">The property by which the record is referenced, if not its key.</param>
 public sealed record Reference(string? Table, string Column, ReferenceWay Way = ReferenceWay.Holds, string? Why = null, string? Property = null);
 
-/// <summary>What it means for a record that it is named somewhere.</summary>
+/// <summary>What a reference to a record means when the record's import is undone.</summary>
 public enum ReferenceWay
 {
-    /// <summary>It stays.</summary>
+    /// <summary>The record is kept.</summary>
     Holds,
 
-    /// <summary>What names it was worked out from it alone, and is removed with it.</summary>
+    /// <summary>The referring row was derived from the record alone, and is removed with it.</summary>
     GoesAlong,
 
-    /// <summary>A log names it, which is neither changed nor a reason to stay.</summary>
+    /// <summary>The reference is in a log, which is not changed and does not keep the record.</summary>
     Logged,
 }
 
@@ -64,22 +64,22 @@ public sealed class ImportedRecord
     /// <summary>When it was imported.</summary>
     public DateTimeOffset At { get; }
 
-    /// <summary>The import made it; otherwise it changed it.</summary>
+    /// <summary>True if the import created the record, false if it changed it.</summary>
     public bool Made => Change.Way == TraceWay.Added;
 
     internal TracedChange Change { get; }
 
-    /// <summary>Why it stays; null while nothing keeps it.</summary>
+    /// <summary>Why the record is kept; null while nothing keeps it.</summary>
     internal UndoLine? Reason { get; set; }
 
-    /// <summary>The record, for its own room.</summary>
+    /// <summary>The record as its own type, for the module that owns it.</summary>
     public T As<T>() => (T)Entry.Entity;
 
-    /// <summary>A text of the record, for a room that does not know its type.</summary>
+    /// <summary>A text property of the record, for a module that does not know the record's type.</summary>
     public string? Text(string property) => Entry.Property(property).CurrentValue as string;
 
-    /// <summary>Keeps it, and its row of the file. The first reason is told.</summary>
+    /// <summary>Keeps the record, and its row of the file. Only the first reason is reported.</summary>
     /// <param name="why">In Chinese, with what to do instead.</param>
-    /// <param name="path">Console address of what rests on it.</param>
+    /// <param name="path">Console address of what depends on the record.</param>
     public void Stays(string why, string? path = null) => Reason ??= new(null, "", path, why);
 }

@@ -7,12 +7,12 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Core.Undo;
 
-/// <summary>Takes an import back by its traces, the last first, each in a commit of its own. A row of the file goes whole, or stays whole: where somebody
-/// has worked on one of its records, something names one, or an <see cref="UndoRule"/> keeps one. What stays remains in its trace for a later try.
-/// A preview does the same to the records in the context, and commits nothing.</summary>
+/// <summary>Undoes an import by its traces, the last first, each in a commit of its own. A row of the file is undone or kept as a whole. It is kept if somebody
+/// has worked on one of its records, something refers to one, or an <see cref="UndoRule"/> keeps one. Kept rows remain in their trace for a later attempt. A
+/// preview does the same to the records in the context, and commits nothing.</summary>
 public sealed class UndoTraces
 {
-    /// <summary>Kind of the acts and steps that take an import back.</summary>
+    /// <summary>Kind of the audit records and history entries that undo an import.</summary>
     public const string ActKind = "import.undo";
 
     private readonly ModuleDb db;
@@ -21,7 +21,7 @@ public sealed class UndoTraces
     private readonly Dictionary<string, IEntityType> types;
 
     /// <param name="db">The context that the import was committed in.</param>
-    /// <param name="rules">Those of all rooms.</param>
+    /// <param name="rules">The undo rules of all modules.</param>
     public UndoTraces(ModuleDb db, IEnumerable<UndoRule> rules)
     {
         ArgumentNullException.ThrowIfNull(db);
@@ -30,17 +30,17 @@ public sealed class UndoTraces
         types = db.Model.GetEntityTypes().Where(type => type.GetTableName() is not null).ToDictionary(type => type.GetTableName()!);
     }
 
-    /// <summary>Kinds of the things with a life that were removed or restored.</summary>
+    /// <summary>Types of the entities with a state machine that were removed or restored.</summary>
     public HashSet<string> Moved { get; } = [];
 
     /// <summary>Whether anything was committed.</summary>
     public bool Wrote { get; private set; }
 
-    /// <summary>Takes rows back, or only says what would become of them.</summary>
+    /// <summary>Undoes rows, or only reports what would become of them.</summary>
     /// <param name="importId">The import.</param>
     /// <param name="from">The <see cref="UndoReport.Next"/> of the call before; null to begin.</param>
-    /// <param name="max">It ends with the trace in which it reaches so many rows.</param>
-    /// <param name="record">Makes the act of each commit; null for a preview.</param>
+    /// <param name="max">The call ends with the trace in which it reaches this many rows.</param>
+    /// <param name="record">Creates the audit record of each commit; null for a preview.</param>
     /// <param name="report">Gets what became of each row.</param>
     /// <param name="ct">Cancels between commits.</param>
     public async Task Run(string importId, long? from, int max, Func<AuditRecord>? record, UndoReport report, CancellationToken ct)
@@ -83,7 +83,8 @@ public sealed class UndoTraces
     {
         if (await Commit(position, null, record, report, ct))
             return;
-        // One row has spoilt the others, so each goes by itself. From the end: what goes does not move the rows before it.
+        // One row made the whole commit fail, so each row is now undone separately. This starts from the end, so that a removal does not shift the rows before
+        // it.
         var rows = (await db.Set<ChangeTrace>().AsNoTracking().SingleOrDefaultAsync(each => each.Position == position, ct))?.Rows ?? [];
         for (var at = rows.Count - 1; at >= 0; at--)
             if (!await Commit(position, at, record, report, ct))
@@ -93,7 +94,7 @@ public sealed class UndoTraces
             }
     }
 
-    // The trace changes in the same transaction, by its version: of two who take it back at once, one fails and finds the rest.
+    // The trace changes in the same transaction, with a version check. If two people undo it at once, one fails and then finds what is left.
     private async Task<bool> Commit(long position, int? only, Func<AuditRecord> record, UndoReport report, CancellationToken ct)
     {
         try
@@ -143,7 +144,7 @@ public sealed class UndoTraces
 
     private bool IsShared(TracedChange change) => rules[change.Table].Any(rule => rule.Shared);
 
-    // Decides each row, the last first, and marks in the context what goes. Shared records come after all that may need them.
+    // Decides each row, the last first, and marks in the context what is undone. Shared records come after all rows that may need them.
     private async Task<List<Row>> Prepare(ChangeTrace trace, IReadOnlyList<TracedFileRow> traced, CancellationToken ct)
     {
         List<Row> rows =
@@ -241,7 +242,7 @@ public sealed class UndoTraces
         }
     }
 
-    // A thing that was there before keeps the import's line in its time line, so another one has to say that it no longer holds.
+    // An entity that existed before keeps the import's entry in its history, so another entry has to say that it no longer applies.
     private void NoteSteps(List<Row> rows, AuditRecord audit)
     {
         foreach (var row in rows.Where(row => row.Reason is null))
@@ -296,13 +297,13 @@ public sealed class UndoTraces
         public TracedFileRow Traced => traced;
         public bool Shared => shared;
 
-        /// <summary>Those that are there.</summary>
+        /// <summary>The row's records that still exist.</summary>
         public List<ImportedRecord> Records { get; } = [];
 
-        /// <summary>Those that the import removed.</summary>
+        /// <summary>The records that the import removed, which are to be restored.</summary>
         public List<(TracedChange Change, EntityEntry Entry)> Returning { get; } = [];
 
-        /// <summary>The caller may not see one of them.</summary>
+        /// <summary>The caller may not see one of the row's records.</summary>
         public bool Hidden { get; set; }
         public UndoLine? Reason { get; set; }
         public UndoLine Line { get; set; } = new(null, "");

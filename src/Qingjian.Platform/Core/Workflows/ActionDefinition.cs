@@ -5,11 +5,11 @@ using Qingjian.Platform.Documents.Papers.Issuing;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>One line of a life's table.</summary>
-/// <param name="act">Class of the act.</param>
-/// <param name="name">Name in the trail, behind the type.</param>
+/// <summary>One row of a state machine's table of actions.</summary>
+/// <param name="act">Class of the action.</param>
+/// <param name="name">Name in the audit log, after the entity type.</param>
 /// <param name="word">Chinese word.</param>
-/// <param name="permission">Duty of whoever may do it; null for the house itself.</param>
+/// <param name="permission">Permission needed for the action; null for a system action.</param>
 internal abstract class ActionDefinition<T>(Type act, string name, string word, Permission? permission)
     where T : class, IStateful
 {
@@ -18,43 +18,43 @@ internal abstract class ActionDefinition<T>(Type act, string name, string word, 
     public string Label => word;
     public Permission? Permission => permission;
 
-    /// <summary>Code of the refusal in a state that does not allow it, where it is not that of the life.</summary>
+    /// <summary>Refusal code in a state that does not allow the action, if it differs from the state machine's.</summary>
     public string? Refusal { get; init; }
 
-    /// <summary>A further duty that may do it too, at an address of its own.</summary>
+    /// <summary>A further permission that also allows the action, on a route of its own.</summary>
     public Permission? Also { get; init; }
 
-    /// <summary>It is done to a part of the thing and offered beside that part.</summary>
+    /// <summary>The action applies to a part of the entity and is offered beside that part.</summary>
     public bool OfPart { get; init; }
 
-    /// <summary>Guests of a shared thing may do it too.</summary>
+    /// <summary>Guests of a shared entity may take the action too.</summary>
     public bool ForGuests { get; set; }
 
-    /// <summary>Its route bears <see cref="Reauthentication.ByPolicy"/>.</summary>
+    /// <summary>The action's route is marked with <see cref="Reauthentication.ByPolicy"/>.</summary>
     public bool RequiresReauthentication { get; set; }
 
-    /// <summary>The articles that give it its place among the other acts, as people read them; null where no law does.</summary>
+    /// <summary>The articles that set this action's order among the others, as people read them; null where no law does.</summary>
     public string? Article { get; set; }
 
-    /// <summary>It issues papers, which can be read before it is done.</summary>
+    /// <summary>The action issues papers, which can be previewed before it is taken.</summary>
     public virtual bool Previews => false;
 
-    /// <summary>What stands in the way of a caller, for an act without a class of its own.</summary>
+    /// <summary>The guard that may refuse a caller, for an action without a class of its own.</summary>
     public Func<T, Caller, Vocabulary.Refusal?>? Blocks { get; init; }
 
-    /// <summary>What opens it beside the states of its way.</summary>
+    /// <summary>Conditions that allow the action outside the start states of its transition.</summary>
     public List<Func<T, bool>> AlsoWhile { get; } = [];
 
-    /// <summary>Why it is not taken on a thing together with others; null where the life does not say (<see cref="BulkRules"/>).</summary>
+    /// <summary>Why the action is not taken in bulk on an entity; null where the state machine does not say (<see cref="BulkRules"/>).</summary>
     public Func<T, string?>? Singly { get; set; }
 
-    /// <summary>It approves the work of others.</summary>
+    /// <summary>The action approves the work of others.</summary>
     public bool Reviews { get; set; }
 
-    /// <summary>The life maps it as <c>POST /{id}/name</c>.</summary>
+    /// <summary>The state machine maps the action as <c>POST /{id}/name</c>.</summary>
     public virtual bool IsPosted => false;
 
-    /// <summary>It leads to a state.</summary>
+    /// <summary>The action has a target state.</summary>
     public virtual bool MovesOn => false;
 
     /// <summary>Type of its body.</summary>
@@ -63,42 +63,42 @@ internal abstract class ActionDefinition<T>(Type act, string name, string word, 
     /// <summary>What the caller has to fill in.</summary>
     public abstract InputKind Asks { get; }
 
-    /// <summary>Whether the caller's post may do it.</summary>
+    /// <summary>Whether the caller's post has a permission for the action.</summary>
     public bool Suits(Caller caller) => (Permission is { } permission && caller.May(permission)) || (Also is { } also && caller.May(also));
 
-    /// <summary>The states that allow it.</summary>
+    /// <summary>The states that allow the action.</summary>
     public abstract IEnumerable<object> Starts { get; }
 
-    /// <summary>Whether the state allows it.</summary>
+    /// <summary>Whether the entity's state allows the action.</summary>
     public abstract bool IsAllowedFor(T entity);
 
-    /// <summary>What the act itself says in a state that does not allow it; null for the words of the life.</summary>
+    /// <summary>The action's own refusal in a state that does not allow it; null for the state machine's message.</summary>
     public abstract Vocabulary.Refusal? Closed(IServiceProvider services, T entity);
 
-    /// <summary>Moves the thing to where the act leads, unless the act chose one of its other ends itself.</summary>
+    /// <summary>Moves the entity to the action's target state, unless the action itself chose one of its other targets.</summary>
     public abstract void Lead(T entity, object was);
 
-    /// <summary>Whether there is anything to do it to.</summary>
+    /// <summary>Whether the action has anything to work on.</summary>
     public abstract Task<bool> Useful(IServiceProvider services, T entity, UnitOfWork work);
 
-    /// <summary>What stands in the way although the state allows it.</summary>
+    /// <summary>Why the action cannot be taken although the state allows it; null if it can.</summary>
     public abstract Task<Vocabulary.Refusal?> Guard(IServiceProvider services, T entity, UnitOfWork work);
 
-    /// <summary>Does it, or says why not.</summary>
+    /// <summary>Takes the action, or returns a refusal.</summary>
     public abstract Task<Vocabulary.Refusal?> Execute(IServiceProvider services, T entity, object request, UnitOfWork work);
 
-    /// <summary>What is asked, read from a body whose act is known by its name alone.</summary>
-    /// <exception cref="BadHttpRequestException">The body is not what the act asks for.</exception>
+    /// <summary>Reads the request from a body whose action is known only by name.</summary>
+    /// <exception cref="BadHttpRequestException">The body is not the request that the action expects.</exception>
     public abstract object Read(JsonElement body, JsonSerializerOptions options);
 
     public abstract void Register(IServiceCollection services);
 
-    /// <summary>The route of an act for people, who need <paramref name="permission"/>; <paramref name="answer"/> makes what it answers, null answers
-    /// nothing.</summary>
+    /// <summary>Maps the route of a user action, which requires <paramref name="permission"/>; <paramref name="answer"/> builds the response, and null means an
+    /// empty response.</summary>
     public virtual void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, UnitOfWork, Task<TAnswer>>? answer) { }
 }
 
-/// <summary>An act that the house takes by itself, or that has a route of its own.</summary>
+/// <summary>An action that the system takes by itself, or that has a route of its own.</summary>
 internal class ActionDefinition<T, TState, TAction, TRequest>(string name, string word, Permission? permission, Transition<TState> transition) : ActionDefinition<T>(typeof(TAction), name, word, permission)
     where T : class, IStateful<TState>
     where TState : struct, Enum
@@ -151,7 +151,7 @@ internal class ActionDefinition<T, TState, TAction, TRequest>(string name, strin
     public override void Register(IServiceCollection services) => services.TryAddScoped<TAction>();
 }
 
-/// <summary>An act for people, with its route.</summary>
+/// <summary>A user action, with its route.</summary>
 internal class UserActionDefinition<T, TState, TAction, TRequest>(StateMachine<T> stateMachine, string name, string word, Permission permission, Transition<TState> transition, string path)
     : ActionDefinition<T, TState, TAction, TRequest>(name, word, permission, transition)
     where T : class, IStateful<TState>
@@ -167,7 +167,7 @@ internal class UserActionDefinition<T, TState, TAction, TRequest>(StateMachine<T
 
     protected void Route<TAnswer>(RouteGroupBuilder group, Permission permission, Func<T, UnitOfWork, Task<TAnswer>>? answer)
     {
-        // An act without a path of its own edits the thing itself.
+        // An action without a path of its own edits the entity itself.
         var (method, pattern) = path.Length == 0 ? (HttpMethods.Put, "/{id}") : (HttpMethods.Post, $"/{{id}}/{path}");
         var route = answer is null
             ? group.MapMethods(
@@ -192,7 +192,7 @@ internal class UserActionDefinition<T, TState, TAction, TRequest>(StateMachine<T
     }
 }
 
-/// <summary>An act for people that answers something of its own.</summary>
+/// <summary>A user action that returns a response of its own.</summary>
 internal sealed class AnsweringActionDefinition<T, TState, TAction, TRequest, TOwn>(
     StateMachine<T> stateMachine,
     string name,
@@ -207,16 +207,16 @@ internal sealed class AnsweringActionDefinition<T, TState, TAction, TRequest, TO
     where TAction : EntityAction<T, TRequest>
     where TRequest : IRequest
 {
-    // Among many its answer would be lost.
+    // In a bulk action the response would be lost.
     public override bool IsPosted => false;
 
     public override void Map<TAnswer>(RouteGroupBuilder group, Permission? permission, Func<T, UnitOfWork, Task<TAnswer>>? answer) => Route(group, permission!.Value, own);
 }
 
-/// <summary>On the endpoint of an act, by which an act on many finds it.</summary>
+/// <summary>Metadata on an action's endpoint, by which a bulk action finds that endpoint.</summary>
 internal sealed record RouteOfRow(object Row);
 
-/// <summary>On the endpoint of an act that stands in the table of a life.</summary>
-/// <param name="Kind">The act, e.g. <c>order.accept</c>.</param>
+/// <summary>Metadata on the endpoint of an action that a state machine declares.</summary>
+/// <param name="Kind">The action, e.g. <c>order.accept</c>.</param>
 /// <param name="Act">Its class.</param>
 public sealed record DeclaredAction(string Kind, Type Act);

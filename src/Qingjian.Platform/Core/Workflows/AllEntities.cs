@@ -2,10 +2,10 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>A thing with a life as lists of all kinds name it.</summary>
+/// <summary>An entity with a state machine, as lists of all kinds show it.</summary>
 public sealed class EntityLine
 {
-    /// <summary>Kind of the thing, as in its steps.</summary>
+    /// <summary>Type of the entity, as in its history entries.</summary>
     public required string Type { get; init; }
 
     /// <summary>Its id.</summary>
@@ -25,11 +25,11 @@ public sealed class EntityLine
 }
 
 /// <summary>A step that waits for certain people.</summary>
-/// <param name="Id">Id of the thing.</param>
+/// <param name="Id">Id of the entity.</param>
 /// <param name="Kind">Chinese word for its kind.</param>
 /// <param name="Title">Number and target.</param>
 /// <param name="Step">What is to be done.</param>
-/// <param name="Since">Since when it waits.</param>
+/// <param name="Since">Since when the step has been waiting.</param>
 /// <param name="DueAt">When it is due, or null.</param>
 /// <param name="Path">Its page in the console.</param>
 /// <param name="People">Ids of those whose turn it is.</param>
@@ -44,10 +44,10 @@ public sealed record NamedInboxEntry(
     IReadOnlyList<string> People
 );
 
-/// <summary>Things of every kind, to be joined with rows that the caller may see.</summary>
+/// <summary>Entities of every type, to be joined with rows that the caller may see.</summary>
 public static class AllEntities
 {
-    /// <summary>Each thing once.</summary>
+    /// <summary>Each entity once.</summary>
     public static IQueryable<EntityLine> EachEntity(this ModuleDb db)
     {
         ArgumentNullException.ThrowIfNull(db);
@@ -64,7 +64,7 @@ public static class AllEntities
             });
     }
 
-    /// <summary>The steps of the caller's area that wait for one of some people by name, those due first.</summary>
+    /// <summary>The steps in the caller's area that are assigned by name to one of the given people, earliest due first.</summary>
     public static async Task<IReadOnlyList<NamedInboxEntry>> WaitingFor(this ModuleDb db, IReadOnlyList<string> people, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(db);
@@ -82,7 +82,7 @@ public static class AllEntities
         ];
     }
 
-    /// <summary>Whether anything on which a person has acted, in any area, waits for a step from which he is barred.</summary>
+    /// <summary>Whether any entity on which a person has acted, in any area, waits for a step that this person may not take.</summary>
     public static Task<bool> AwaitsAnotherThan(this ModuleDb db, string personId, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(db);
@@ -92,7 +92,7 @@ public static class AllEntities
             .AnyAsync(row => row.Box == InboxBox.Todo && row.NotPeople.Contains(mark) && steps.Any(step => step.ObjectId == row.ObjectId), ct);
     }
 
-    /// <summary>The things that the caller has acted on, or that wait for him by name.</summary>
+    /// <summary>The entities that the caller has acted on, or that wait for him by name.</summary>
     public static IQueryable<EntityLine> OwnEntities(this ModuleDb db)
     {
         ArgumentNullException.ThrowIfNull(db);

@@ -2,14 +2,14 @@ using Qingjian.Platform.Core.Access;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>What a life says about taking its acts on many things at once. An act with a route of the life's own may be so taken, unless it issues
-/// papers, is as good as a signature, only records facts of one thing, answers something of its own, or is declared singly.</summary>
+/// <summary>A state machine's rules for bulk actions. An action whose route the state machine maps may be taken in bulk, unless it issues papers, is equivalent
+/// to a signature, only records facts about one entity, returns a response of its own, or is declared as one at a time.</summary>
 public static class BulkRules
 {
-    /// <summary>The act before this is taken on one thing at a time.</summary>
-    /// <param name="stateMachine">The life.</param>
+    /// <summary>The preceding action is taken on one entity at a time.</summary>
+    /// <param name="stateMachine">The state machine.</param>
     /// <param name="why">A Chinese sentence.</param>
-    /// <param name="holds">Only for the things of which this holds; null for all.</param>
+    /// <param name="holds">Only for the entities that meet this condition; null for all.</param>
     public static StateMachine<T, TState> Singly<T, TState>(this StateMachine<T, TState> stateMachine, string why, Func<T, bool>? holds = null)
         where T : class, IStateful<TState>
         where TState : struct, Enum
@@ -19,12 +19,12 @@ public static class BulkRules
         return stateMachine;
     }
 
-    /// <summary>The act before this may be taken on many although it issues papers, asks again or records facts.</summary>
+    /// <summary>The preceding action may be taken in bulk although it issues papers, requires reauthentication or records facts.</summary>
     public static StateMachine<T, TState> Together<T, TState>(this StateMachine<T, TState> stateMachine)
         where T : class, IStateful<TState>
         where TState : struct, Enum => stateMachine.Singly("", _ => false);
 
-    /// <summary>Every act of this life that says nothing else is taken on one thing at a time.</summary>
+    /// <summary>Every action of this state machine is taken on one entity at a time, unless it is declared otherwise.</summary>
     public static StateMachine<T, TState> AllSingly<T, TState>(this StateMachine<T, TState> stateMachine, string why)
         where T : class, IStateful<TState>
         where TState : struct, Enum
@@ -34,7 +34,7 @@ public static class BulkRules
         return stateMachine;
     }
 
-    /// <summary>The act before this approves the work of others: of many things, some are named at random to be read first.</summary>
+    /// <summary>The preceding action approves the work of others: in bulk, some entities are picked at random to be read first.</summary>
     public static StateMachine<T, TState> Reviews<T, TState>(this StateMachine<T, TState> stateMachine)
         where T : class, IStateful<TState>
         where TState : struct, Enum
@@ -44,11 +44,11 @@ public static class BulkRules
         return stateMachine;
     }
 
-    /// <summary>Acts that follow one another and take the same body are one act on many. Each thing begins at the first that its state allows.</summary>
-    /// <param name="stateMachine">The life.</param>
+    /// <summary>Makes one bulk action of consecutive actions that take the same body. Each entity begins at the first action that its state allows.</summary>
+    /// <param name="stateMachine">The state machine.</param>
     /// <param name="name">Name in requests.</param>
     /// <param name="word">Chinese word, e.g. 审核通过并办结.</param>
-    /// <param name="acts">Names of acts that were declared before.</param>
+    /// <param name="acts">Names of actions that are already declared.</param>
     public static StateMachine<T, TState> Chain<T, TState>(this StateMachine<T, TState> stateMachine, string name, string word, params IEnumerable<string> acts)
         where T : class, IStateful<TState>
         where TState : struct, Enum
@@ -59,30 +59,31 @@ public static class BulkRules
     }
 }
 
-/// <summary>An act, or a chain of acts, as it stands with some things.</summary>
+/// <summary>An action, or a chain of actions, with its availability for a set of entities.</summary>
 /// <param name="Name">In camel case.</param>
 /// <param name="Word">Chinese.</param>
-/// <param name="Row">Its first line in the table, which is metadata of that line's endpoint.</param>
+/// <param name="Row">The action's first definition in the state machine, which is also metadata of that definition's endpoint.</param>
 /// <param name="Request">Type of its body.</param>
-/// <param name="Usual">It moves things on, and wants no reason.</param>
-/// <param name="Reviews">It approves the work of others.</param>
-/// <param name="Barred">By id, why it cannot be done; null where it can.</param>
+/// <param name="Usual">The action advances entities and needs no reason.</param>
+/// <param name="Reviews">The action approves the work of others.</param>
+/// <param name="Barred">By entity id, why the action cannot be taken; null where it can.</param>
 internal sealed record BulkAction(string Name, string Word, object Row, Type Request, bool Usual, bool Reviews, Dictionary<string, Refusal?> Barred);
 
-/// <summary>What is next to be done to one thing for an act on many.</summary>
-/// <param name="Row">The line of the table; null where nothing is.</param>
+/// <summary>The next action on one entity within a bulk action.</summary>
+/// <param name="Row">The definition of the next action; null if no action can be taken.</param>
 /// <param name="Word">Its Chinese word.</param>
-/// <param name="Version">Of the thing now.</param>
-/// <param name="Left">How many further acts of the chain follow it.</param>
-/// <param name="Why">Why nothing is.</param>
+/// <param name="Version">Current version of the entity.</param>
+/// <param name="Left">How many further actions of the chain follow this action.</param>
+/// <param name="Why">Why no action can be taken.</param>
 internal sealed record NextBulkAction(object? Row, string Word, long Version, int Left, Refusal? Why);
 
-/// <summary>The acts of one life for code that knows things by their ids alone.</summary>
+/// <summary>The actions of one state machine, for code that knows entities only by their ids.</summary>
 internal interface IBulkActions
 {
     IStateMachine StateMachine { get; }
 
-    /// <summary>The versions of those things that the caller finds, and every act of his that is open on one of them, or only the one that is named.</summary>
+    /// <summary>The versions of the entities that the caller can find, and each of his actions that is available on any of them, or only the named
+    /// action.</summary>
     Task<(Dictionary<string, long> Versions, List<BulkAction> Acts)> Check(
         IServiceProvider scope,
         List<string> ids,
@@ -90,13 +91,13 @@ internal interface IBulkActions
         string? only = null
     );
 
-    /// <summary>Whether there is such an act for people, and whether it is the caller's; null where there is none.</summary>
+    /// <summary>Whether the caller may take the user action of this name; null where there is no such action.</summary>
     bool? Suits(string act, Caller caller);
 
-    /// <param name="scope">Of the request.</param>
-    /// <param name="id">Of the thing.</param>
-    /// <param name="act">Name of the act or chain.</param>
-    /// <param name="left">Only so many last acts of a chain are still to be taken.</param>
+    /// <param name="scope">The services of the request.</param>
+    /// <param name="id">Id of the entity.</param>
+    /// <param name="act">Name of the action or chain.</param>
+    /// <param name="left">Only this many actions at the end of a chain are still to be taken.</param>
     /// <param name="ct">Cancels.</param>
     Task<NextBulkAction> Next(IServiceProvider scope, string id, string act, int left, CancellationToken ct);
 }
@@ -108,7 +109,7 @@ internal sealed class BulkActions<T>(StateMachine<T> stateMachine) : IBulkAction
 
     public IStateMachine StateMachine => stateMachine;
 
-    /// <summary>Whoever holds one of these can take some act on many.</summary>
+    /// <summary>A holder of one of these permissions can take some action in bulk.</summary>
     public IEnumerable<Permission> Duties =>
         stateMachine.Actions.Where(row => !row.OfPart && (row.Singly is not null || Always(row) is null)).SelectMany(row => new[] { row.Permission, row.Also }).OfType<Permission>();
 
@@ -154,7 +155,7 @@ internal sealed class BulkActions<T>(StateMachine<T> stateMachine) : IBulkAction
         return why is null ? new(rest[0], rest[0].Label, entity.Version, rest.Count - 1, null) : new(null, word, entity.Version, 0, why);
     }
 
-    // An enterprise may not have been told of its case yet. It finds only what it has acted on, or can act on now.
+    // An enterprise may not have been notified of its case yet. It finds only what it has acted on, or can act on now.
     private async Task<List<T>> Found(Workflow<T> workflow, List<string> ids, CancellationToken ct)
     {
         var (caller, entities) = (workflow.Db.Caller, await workflow.All.Where(entity => ids.Contains(entity.Id)).ToListAsync(ct));
@@ -170,7 +171,7 @@ internal sealed class BulkActions<T>(StateMachine<T> stateMachine) : IBulkAction
 
     private static bool IsUsual(ActionDefinition<T> row) => row.MovesOn && !typeof(IHasReason).IsAssignableFrom(row.Request);
 
-    // Chains first. Lines of one name are one act, which is open in the states of all of them.
+    // Chains first. Definitions with the same name are one action, which is available in the states of all of them.
     private List<(string Name, string Word, List<ActionDefinition<T>> Rows, bool Chain)> All() =>
         [
             .. stateMachine.Chains.Select(chain => (Workflow<T>.Camel(chain.Name), chain.Word, chain.Rows, true)),
@@ -197,6 +198,6 @@ internal sealed class BulkActions<T>(StateMachine<T> stateMachine) : IBulkAction
             : null
         );
 
-    // A form that leaves the state as it is edits the thing, or notes what happened to it.
+    // A form that leaves the state unchanged edits the entity, or records what happened to it.
     private static bool RecordsFacts(ActionDefinition<T> row) => row is { Asks: InputKind.Form, MovesOn: false } && !typeof(IHasReason).IsAssignableFrom(row.Request);
 }

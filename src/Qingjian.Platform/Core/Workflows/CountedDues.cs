@@ -2,18 +2,19 @@ using System.Linq.Expressions;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>Deadlines that things keep in their rows and that rest on the working calendar.</summary>
+/// <summary>Deadlines that are stored in entities' rows and depend on the working calendar.</summary>
 public static class CountedDues
 {
-    /// <summary>Has such a deadline worked out again when the calendar changes. The inbox follows, and the earlier day stays on the time line.</summary>
-    /// <typeparam name="T">The thing.</typeparam>
-    /// <typeparam name="TBy">The service that it is counted by, mostly the rulebook.</typeparam>
-    /// <param name="services">Of the module.</param>
+    /// <summary>Registers a deadline to be recalculated when the calendar changes. The inbox is updated too, and the earlier date stays in the
+    /// history.</summary>
+    /// <typeparam name="T">The entity type.</typeparam>
+    /// <typeparam name="TBy">The service that calculates the deadline, usually the rulebook.</typeparam>
+    /// <param name="services">The module's services.</param>
     /// <param name="name">Chinese name, e.g. 答复期限.</param>
-    /// <param name="runs">The things whose deadline is still to be met.</param>
-    /// <param name="due">Its last instant, as the row has it.</param>
-    /// <param name="count">Sets it from what the row says of its beginning. Changes nothing but the row.</param>
-    /// <param name="caveat">Stands behind a day that is not sure, e.g. （暂定）. Its change counts as a move.</param>
+    /// <param name="runs">The entities whose deadline is still to be met.</param>
+    /// <param name="due">The last instant of the deadline, as stored in the row.</param>
+    /// <param name="count">Sets the deadline from the start that the row records. Changes nothing but the row.</param>
+    /// <param name="caveat">Text appended to an uncertain day, e.g. （暂定）. A change of this text counts as a change of the deadline.</param>
     public static IServiceCollection AddDue<T, TBy>(
         this IServiceCollection services,
         string name,
@@ -59,7 +60,7 @@ public static class CountedDues
         string Day(T entity) => due(entity) is { } last ? BeijingTime.InChinese(BeijingTime.DayOf(last)) + caveat?.Invoke(entity) : "不能确定";
     }
 
-    /// <summary>Works out again what was declared here, in a scope of the house. Each thing that moves has a commit of its own.</summary>
+    /// <summary>Recalculates what was registered here; call it in a scope of the system user. Each entity that changes has its own commit.</summary>
     public static async Task Recount(IServiceProvider scope, CancellationToken ct)
     {
         foreach (var kind in scope.GetServices<Kind>())

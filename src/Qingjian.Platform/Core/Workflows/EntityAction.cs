@@ -9,20 +9,20 @@ using Qingjian.Platform.Documents.Papers.Templates;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>An act that needs a reason: empty, it is refused before anything else is looked at.</summary>
+/// <summary>The request of an action that needs a reason: an empty reason is refused before anything else is checked.</summary>
 public interface IHasReason
 {
-    /// <summary>Why; kept on the time line.</summary>
+    /// <summary>The reason; stored in the history.</summary>
     string Reason { get; }
 }
 
-/// <summary>An act that takes no more than the version.</summary>
+/// <summary>The request of an action that takes only the version.</summary>
 /// <param name="Version">Version the page was shown.</param>
 public sealed record EmptyRequest(long Version) : IRequest;
 
-/// <summary>An act that takes a reason alone.</summary>
+/// <summary>The request of an action that takes only a reason.</summary>
 /// <param name="Version">Version the page was shown.</param>
-/// <param name="Reason">Why; kept on the time line.</param>
+/// <param name="Reason">The reason; stored in the history.</param>
 [StableSchema("ReasonRequest")]
 public sealed record ReasonRequest(long Version, string Reason) : IRequest, IHasReason;
 
@@ -31,27 +31,26 @@ public sealed record ReasonRequest(long Version, string Reason) : IRequest, IHas
 /// scheduled job and another module, and gets its services through its constructor. It changes tracked rows but does not save them: <see cref="Workflow{T}"/>
 /// commits once.
 /// </summary>
-/// <typeparam name="T">The thing.</typeparam>
-/// <typeparam name="TRequest">What is asked.</typeparam>
+/// <typeparam name="T">The entity type.</typeparam>
+/// <typeparam name="TRequest">The type of the request.</typeparam>
 public abstract class EntityAction<T, TRequest>
     where T : class, IStateful
 {
-    /// <summary>Whether there is anything to do it to yet. Where not, it is not offered; whoever asks all the same is answered by the act.</summary>
+    /// <summary>Whether the action has anything to work on yet. If not, it is not offered; a request sent anyway is answered by the action.</summary>
     public virtual Task<bool> IsOffered(T entity, UnitOfWork work) => Task.FromResult(true);
 
-    /// <summary>
-    /// The guard: says why the act cannot be done now, whatever the request holds, or null when it can. The page shows this beside the button.
-    /// </summary>
+    /// <summary>The guard: says why the action cannot be taken now, whatever the request holds, or null when it can. The page shows this beside the
+    /// button.</summary>
     public virtual Task<Refusal?> Guard(T entity, UnitOfWork work) => Task.FromResult<Refusal?>(null);
 
     /// <summary>The effect: changes the rows, or returns a refusal, in which case the changes are discarded.</summary>
     public abstract Task<Refusal?> Execute(T entity, TRequest request, UnitOfWork work);
 
-    /// <summary>What it says in a state that does not allow it, where the words of the life do not say enough.</summary>
+    /// <summary>The refusal in a state that does not allow the action, where the state machine's message does not say enough.</summary>
     public virtual Refusal? StateRefusal(T entity) => null;
 }
 
-/// <summary>An act that does no more than move the thing, with its reason.</summary>
+/// <summary>An action that only changes the entity's state, with its reason.</summary>
 public sealed class StateChange<T, TRequest> : EntityAction<T, TRequest>
     where T : class, IStateful
 {
@@ -80,20 +79,20 @@ public sealed class UnitOfWork
     /// <summary>The present Beijing day.</summary>
     public DateOnly Today => BeijingTime.DayOf(Db.Now);
 
-    /// <summary>Cancels.</summary>
+    /// <summary>The cancellation token of the command.</summary>
     public CancellationToken Cancellation { get; }
 
-    /// <summary>The part of the thing that is acted on, e.g. a paper of a case; null for the thing itself.</summary>
+    /// <summary>The part of the entity that is acted on, e.g. a paper of a case; null for the entity itself.</summary>
     public object? Part { get; internal init; }
 
-    /// <summary>The act as trail, time line and log will keep it.</summary>
+    /// <summary>The record of the action, as the audit log, history and evidence log will store it.</summary>
     public AuditRecord Audit { get; private set; }
 
     internal string? Sha256 { get; private set; }
     internal string? Path { get; private set; }
     internal object? Detail { get; private set; }
 
-    /// <summary>The papers that it issued, with those of the things that moved along.</summary>
+    /// <summary>The papers that the action issued, including those of the entities that changed state with it.</summary>
     internal List<Paper> Papers { get; } = [];
 
     /// <summary>Topics of live signals that the commit is to raise.</summary>
@@ -102,17 +101,17 @@ public sealed class UnitOfWork
     /// <summary>The refusal of the first broken rule that binds the caller, or null.</summary>
     public Task<Refusal?> Check<TSubject>(IEnumerable<Rule<TSubject>> rules, TSubject subject) => Db.Check(rules, subject);
 
-    /// <summary>The same for rules that read no database.</summary>
+    /// <summary>The refusal of the first broken rule, or null, for rules that read no database.</summary>
     public Refusal? CheckNow<TSubject>(IEnumerable<Rule<TSubject>> rules, TSubject subject) => Db.CheckNow(rules, subject);
 
-    /// <summary>The line of the time line, where the act's own word does not say enough.</summary>
+    /// <summary>Sets the text of the history entry, where the action's label does not say enough.</summary>
     public UnitOfWork AddHistory(string title)
     {
         Audit = Audit with { Title = title };
         return this;
     }
 
-    /// <summary>Open pages are not told to count their inbox again: for an act that a crowd takes at once, each on a thing of his own.</summary>
+    /// <summary>Open pages are not signalled to recount their inbox: for an action that many users take at once, each on his own entity.</summary>
     public UnitOfWork WithoutInboxSignal()
     {
         Topics.Remove("inbox");
@@ -126,21 +125,21 @@ public sealed class UnitOfWork
         return this;
     }
 
-    /// <summary>Tells a fact to whoever listens, after the commit.</summary>
+    /// <summary>Publishes an event to its handlers after the commit.</summary>
     public UnitOfWork Publish(object message)
     {
         Audit.Publish(message);
         return this;
     }
 
-    /// <summary>The step fixed something (a paper, a sealed record): its digest stands on the time line.</summary>
+    /// <summary>The action froze some content (a paper, a sealed record): its digest is shown in the history.</summary>
     public UnitOfWork AttachDigest(string sha256)
     {
         Sha256 = sha256;
         return this;
     }
 
-    /// <summary>Page that tells more, shown on the time line.</summary>
+    /// <summary>Page with more detail, linked from the history entry.</summary>
     public UnitOfWork LinkTo(string path)
     {
         Path = path;
@@ -154,24 +153,24 @@ public sealed class UnitOfWork
         return this;
     }
 
-    /// <summary>What the <see cref="PaperOutline.Words"/> of a template stand for in the papers of this act.</summary>
+    /// <summary>What the <see cref="PaperOutline.Words"/> of a template stand for in the papers of this action.</summary>
     public Dictionary<string, string> Names { get; } = [];
 
-    /// <summary>What began with it or was made by it, for the answer of its route.</summary>
+    /// <summary>The entities and other results that the action created, for the response of its route.</summary>
     public IReadOnlyList<object> Created => born;
 
-    /// <summary>It made something that has no life of its own, e.g. a paper.</summary>
+    /// <summary>The action created something that has no state machine of its own, e.g. a paper.</summary>
     public UnitOfWork AddResult(object made)
     {
         born.Add(made);
         return this;
     }
 
-    /// <summary>Issues a paper of the thing that is a form of facts, in their order: numbered, frozen, and in the evidence log with the commit of the
-    /// act.</summary>
+    /// <summary>Issues a paper of the entity as a form that lists facts in the given order: numbered, frozen, and entered into the evidence log with the
+    /// action's commit.</summary>
     /// <param name="code">Code in <c>law/documents</c>.</param>
     /// <param name="facts">Label and value of each, with the signature below it where somebody signs.</param>
-    /// <param name="number">Number it has already; null takes the next of its series.</param>
+    /// <param name="number">The number that the paper already has; null takes the next of its series.</param>
     /// <returns>Which facts are missing that the law asks for; null when the paper is issued.</returns>
     public async Task<Refusal?> Issue(string code, IReadOnlyList<Field> facts, string? number = null)
     {
@@ -181,13 +180,14 @@ public sealed class UnitOfWork
         return null;
     }
 
-    /// <summary>Issues a paper of the thing in words of its own.</summary>
+    /// <summary>Issues a paper of the entity with its own wording.</summary>
     /// <param name="code">Code in <c>law/documents</c>.</param>
     /// <param name="words">The text, made when the number is known.</param>
-    /// <param name="agency">In whose name; the bureau of the thing's division when null.</param>
-    /// <param name="number">Number it has already; null takes the next of its series.</param>
+    /// <param name="agency">In whose name; the bureau of the entity's division when null.</param>
+    /// <param name="number">The number that the paper already has; null takes the next of its series.</param>
     /// <param name="correctsId">Paper that it corrects.</param>
-    /// <param name="title">Where the name of its kind says either-or, such as 查封/扣押: makes of it the one thing that this paper is.</param>
+    /// <param name="title">Where the name of the paper's kind offers alternatives, such as 查封/扣押: reduces it to the alternative that applies to this
+    /// paper.</param>
     public async Task<Paper> Issue(
         string code,
         Func<PaperHead, IReadOnlyList<Block>> words,
@@ -209,7 +209,7 @@ public sealed class UnitOfWork
         return await Issue(draft);
     }
 
-    /// <summary>Files a paper that was made and handed over on site, with the words, number and Beijing day that it bore there.</summary>
+    /// <summary>Files a paper that was made and handed over on site, with the wording, number and Beijing day that it had there.</summary>
     public Task<Paper> FileHandedOver(string code, IReadOnlyList<Block> words, Agency agency, string number, DateOnly day) =>
         Issue(
             new PaperDraft(code, entity.Division, _ => words)
@@ -220,7 +220,7 @@ public sealed class UnitOfWork
             }
         );
 
-    /// <summary>The same under a number of the agency's own series, which <see cref="NumberBook.Reserve"/> gave for it.</summary>
+    /// <summary>Files a paper handed over on site under a number of the agency's own series, which <see cref="NumberBook.Reserve"/> reserved for it.</summary>
     public Task<Paper> FileHandedOver(string code, IReadOnlyList<Block> words, Agency agency, PaperNumber reserved, DateOnly day)
     {
         reserved.CancelledReason = null;
@@ -242,12 +242,12 @@ public sealed class UnitOfWork
         return paper;
     }
 
-    /// <summary>Another thing begins with this act: its own first line, entry and record, all in the same commit. It stands in its first state by
-    /// now.</summary>
-    /// <param name="other">The thing; added to the context when it is not yet.</param>
-    /// <param name="name">Name of the act it begins by, e.g. <c>issue</c>.</param>
+    /// <summary>Creates another entity with this action: its own first history entry, evidence entry and audit record, all in the same commit. The entity is
+    /// already in its initial state.</summary>
+    /// <param name="other">The entity; added to the context if it is not there yet.</param>
+    /// <param name="name">Name of the action that creates the entity, e.g. <c>issue</c>.</param>
     /// <param name="title">Chinese line.</param>
-    /// <param name="detail">What else its evidence entry is to keep.</param>
+    /// <param name="detail">Further data to store in its evidence entry.</param>
     public UnitOfWork Create<TOther>(TOther other, string name, string title, object? detail = null)
         where TOther : class, IStateful
     {
@@ -256,17 +256,18 @@ public sealed class UnitOfWork
         return this;
     }
 
-    /// <summary>What the caller may do next with a thing, for the answer of a route.</summary>
+    /// <summary>What the caller may do next with an entity, for the response of a route.</summary>
     public Task<IReadOnlyList<NextAction>> NextActions<TOther>(TOther entity)
         where TOther : class, IStateful => services.GetRequiredService<Workflow<TOther>>().NextActions(entity, Cancellation);
 
-    /// <summary>Another thing moves with this one: its own table decides, its own line, entry and record are written, all in the same commit.</summary>
-    /// <returns>Why it may not move; null when it did.</returns>
+    /// <summary>Runs an action on another entity along with this action: that entity's state machine decides, and its own history entry, evidence entry and
+    /// audit record are written, all in the same commit.</summary>
+    /// <returns>Why the action on the other entity was refused; null when it was taken.</returns>
     public Task<Refusal?> RunAction<TOther, TAction, TRequest>(TOther other, TRequest request)
         where TOther : class, IStateful
         where TAction : EntityAction<TOther, TRequest> => services.GetRequiredService<Workflow<TOther>>().Join<TAction, TRequest>(this, other, request);
 
-    /// <summary>The same on a part of the other thing.</summary>
+    /// <summary>Runs an action on a part of another entity, in the same commit.</summary>
     public Task<Refusal?> RunAction<TOther, TAction, TRequest>(TOther other, object part, TRequest request)
         where TOther : class, IStateful
         where TAction : EntityAction<TOther, TRequest> => services.GetRequiredService<Workflow<TOther>>().Join<TAction, TRequest>(this, other, request, part);

@@ -4,15 +4,16 @@ using Qingjian.Platform.Documents.Papers.Issuing;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>What the page of one thing reads.</summary>
-/// <param name="Thing">What the page shows of it.</param>
-/// <param name="Version">To be sent back with an act.</param>
-/// <param name="Steps">Its time line, newest first.</param>
+/// <summary>The data for the page of one entity.</summary>
+/// <param name="Thing">What the page shows of the entity.</param>
+/// <param name="Version">To be sent back with an action.</param>
+/// <param name="Steps">The entity's history, newest first.</param>
 /// <param name="Next">What the caller may do now.</param>
-/// <param name="Papers">The papers that its acts issued, oldest first; none for a caller who may not open them.</param>
+/// <param name="Papers">The papers that the entity's actions issued, oldest first; none for a caller who may not open them.</param>
 public sealed record EntityDetails<TRow>(TRow Thing, long Version, IReadOnlyList<StepView> Steps, IReadOnlyList<NextAction> Next, IReadOnlyList<PaperLink> Papers)
 {
-    /// <summary>Its deadline is running: as its list says, or where that shows none, while a step with a deadline waits.</summary>
+    /// <summary>The entity's deadline is running. Its list decides this; if the list shows no deadline, it is true while a step with a deadline
+    /// waits.</summary>
     public bool Running { get; init; }
 
     internal static void Map<T>(RouteGroupBuilder group, Permission reads, Func<T, TRow> view, Func<T, bool?>? runs)

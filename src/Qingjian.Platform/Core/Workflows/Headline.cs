@@ -5,7 +5,7 @@ public static class Headline
 {
     private const int Longest = 44;
 
-    /// <summary>The first sentence, cut to the length of a row. A firm's name at its beginning is dropped: that stands in the second line.</summary>
+    /// <summary>The first sentence, cut to the length of a row. A firm's name at its beginning is dropped, because the second line shows it.</summary>
     public static string Of(string text, string? firm = null)
     {
         ArgumentNullException.ThrowIfNull(text);

@@ -1,9 +1,9 @@
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>What holds for every act on a kind of thing. It runs when the act has changed the thing, before its line is written.</summary>
-/// <typeparam name="T">The thing.</typeparam>
+/// <summary>A hook for every action on an entity type. It runs after the action has changed the entity, before the history entry is written.</summary>
+/// <typeparam name="T">The entity type.</typeparam>
 public interface IAfterEachAction<in T>
 {
-    /// <summary>May change the thing and the words of the line.</summary>
+    /// <summary>May change the entity and the text of the history entry.</summary>
     Task Run(T entity, UnitOfWork work);
 }

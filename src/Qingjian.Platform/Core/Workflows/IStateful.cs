@@ -8,25 +8,25 @@ namespace Qingjian.Platform.Core.Workflows;
 /// </summary>
 public interface IStateful : IDivisionScoped, IVersioned
 {
-    /// <summary>Id of the thing.</summary>
+    /// <summary>Id of the entity.</summary>
     string Id { get; }
 
-    /// <summary>Whose turn it is now, worked out from the row alone. Written beside the thing at each commit; the inbox reads it there.</summary>
+    /// <summary>Who has to act next, computed from the row alone. Stored with the entity at each commit; the inbox reads the stored result.</summary>
     InboxSummary DescribeForInbox();
 }
 
-/// <summary>The same with the states it can be in.</summary>
-/// <typeparam name="TState">Its states; their names are kept with each step.</typeparam>
+/// <summary>An entity with a state machine, together with the type of its states.</summary>
+/// <typeparam name="TState">The entity's states; their names are stored with each step.</typeparam>
 public interface IStateful<TState> : IStateful
     where TState : struct, Enum
 {
-    /// <summary>Where it stands.</summary>
+    /// <summary>The current state.</summary>
     TState State { get; set; }
 }
 
-/// <summary>A thing whose time line tells what happens to others that run beside it, too.</summary>
+/// <summary>An entity whose history also shows what happens to other entities that run alongside it.</summary>
 public interface IAccompanied
 {
-    /// <summary>Their ids.</summary>
+    /// <summary>The ids of the accompanying entities.</summary>
     IEnumerable<string> Companions();
 }

@@ -24,12 +24,12 @@ public enum InboxBox
     /// <summary>抄送: for the caller to know, not to do.</summary>
     Copied,
 
-    /// <summary>我发起的: those of <see cref="Done"/> that began with the caller. No turn names it.</summary>
+    /// <summary>我发起的: the entities in <see cref="Done"/> that the caller started. No inbox entry names this box.</summary>
     Started,
 
-    /// <summary>在办: those of <see cref="Done"/> whose next step is somebody else's. No turn names it.</summary>
+    /// <summary>在办: the entities in <see cref="Done"/> whose next step is somebody else's. No inbox entry names this box.</summary>
     Waiting,
 
-    /// <summary>What is his to do and past its time. No turn names this box.</summary>
+    /// <summary>The caller's work that is overdue. No inbox entry names this box.</summary>
     Overdue,
 }

@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Storage;
 namespace Qingjian.Platform.Core.Workflows;
 
 /// <summary>The inbox entry of an entity: how it is shown there, and whose turn it is to act.</summary>
-/// <param name="ObjectType">Kind of the thing, as in its steps.</param>
+/// <param name="ObjectType">Entity type, as in its history entries.</param>
 /// <param name="Kind">Chinese word for the kind of matter, e.g. 督办; also the filter of the inbox.</param>
 /// <param name="Title">Number and target.</param>
 /// <param name="From">Who or what it came from.</param>
@@ -13,10 +13,11 @@ namespace Qingjian.Platform.Core.Workflows;
 /// <param name="Entries">Whose turn it is; none once it has ended.</param>
 public sealed record InboxSummary(string ObjectType, string Kind, string Title, string From, string State, string Path, params IReadOnlyList<InboxEntry> Entries)
 {
-    /// <summary>The enterprise in whose file it stands while it is open. Things that belong to one (<see cref="IOfEnterprise"/>) need not say it.</summary>
+    /// <summary>The enterprise whose file lists the entity while it is open. Entities that belong to an enterprise (<see cref="IOfEnterprise"/>) need not set
+    /// this.</summary>
     public string? EnterpriseId { get; init; }
 
-    /// <summary>How the audit trail names it, where the title says more than an auditor needs.</summary>
+    /// <summary>How the audit log names the entity, where the title says more than an auditor needs.</summary>
     public string? AuditTitle { get; init; }
 
     /// <summary>What is wrong, in a line (<see cref="Headline"/>). Rows lead with it; without it they lead with the title.</summary>
@@ -25,38 +26,39 @@ public sealed record InboxSummary(string ObjectType, string Kind, string Title, 
     /// <summary>Where it came from, in a word, e.g. 双随机.</summary>
     public string? Tag { get; init; }
 
-    /// <summary>Things of one kind that wait for the same step and say the same here are one row of the workbench.</summary>
+    /// <summary>Entities of one type that wait for the same step and have the same value here share one row of the workbench.</summary>
     public string? Alike { get; init; }
 
-    /// <summary>The section of the workbench for those of its turns that name none.</summary>
+    /// <summary>The workbench section for those of the entity's inbox entries that name none.</summary>
     public WorkGroup Group { get; init; } = WorkGroup.Other;
 }
 
 /// <summary>An inbox item (a to-do): the step that waits, and who is shown it. A user sees it only if all conditions that are set hold for him.</summary>
 /// <param name="Step">What is to be done, e.g. 初核.</param>
-/// <param name="Since">When it came to him.</param>
+/// <param name="Since">When the step reached its addressee.</param>
 /// <param name="Group">Its section of the workbench, where that is not <see cref="InboxSummary.Group"/>.</param>
 public sealed record InboxEntry(string Step, DateTimeOffset Since, WorkGroup? Group = null)
 {
-    /// <summary>The box it lies in. Lies in two: say it twice. 已办 is filled by itself; said here, it only gives those with the duty another page.</summary>
+    /// <summary>The box that holds the entry. For two boxes, give two entries. 已办 is filled automatically; naming it here only gives holders of the permission
+    /// a different page.</summary>
     public InboxBox Box { get; init; } = InboxBox.Todo;
 
-    /// <summary>Posts with this duty; null where only <see cref="People"/> decide.</summary>
+    /// <summary>Posts with this permission; null where only <see cref="People"/> decide.</summary>
     public Permission? Permission { get; init; }
 
-    /// <summary>Ids of the only persons, as in <see cref="Caller.PersonId"/>; empty for everybody who holds the duty.</summary>
+    /// <summary>Ids of the only addressees, as in <see cref="Caller.PersonId"/>; empty for everybody who holds the permission.</summary>
     public IReadOnlyList<string> People { get; init; } = [];
 
-    /// <summary>Ids of persons who may not: nobody checks his own work.</summary>
+    /// <summary>Ids of persons who may not take the step, because nobody checks his own work.</summary>
     public IReadOnlyList<string> Except { get; init; } = [];
 
     /// <summary>Only posts of this organisation.</summary>
     public string? Organisation { get; init; }
 
-    /// <summary>Only posts of these roles; empty for all that hold the duty.</summary>
+    /// <summary>Only posts of these roles; empty for all that hold the permission.</summary>
     public IReadOnlyList<Role> Roles { get; init; } = [];
 
-    /// <summary>Division in whose inbox it lies, where that is not the thing's own: that of a guest, or of the bureau above.</summary>
+    /// <summary>Division whose inbox holds the entry, if not the entity's own: that of a guest, or of the superior bureau.</summary>
     public string? Division { get; init; }
 
     /// <summary>When the step is due.</summary>
@@ -68,13 +70,13 @@ public sealed record InboxEntry(string Step, DateTimeOffset Since, WorkGroup? Gr
     /// <summary>Shows until this instant.</summary>
     public DateTimeOffset? ShowsUntil { get; init; }
 
-    /// <summary>From <see cref="Due"/> on it lies in 督办 of the inbox as well.</summary>
+    /// <summary>From <see cref="Due"/> on, the entry also appears in 督办 of the inbox.</summary>
     public bool EscalatesWhenDue { get; init; }
 
-    /// <summary>Another page than the thing's own, e.g. that of the party.</summary>
+    /// <summary>A page other than the entity's own, e.g. that of the party.</summary>
     public string? Path { get; init; }
 
-    /// <summary>Whether it is the turn of somebody who sees the thing, at an instant.</summary>
+    /// <summary>Whether, at the given instant, this entry is addressed to a caller who can see the entity.</summary>
     public bool IsFor(Caller caller, DateTimeOffset at)
     {
         ArgumentNullException.ThrowIfNull(caller);
@@ -88,7 +90,8 @@ public sealed record InboxEntry(string Step, DateTimeOffset Since, WorkGroup? Gr
     }
 }
 
-/// <summary>One turn as it lies in the house, found by whoever opens his inbox. The row of <see cref="InboxBox.Done"/> stands for the thing itself.</summary>
+/// <summary>One inbox entry as stored in the main database, queried when a user opens his inbox. The row of <see cref="InboxBox.Done"/> represents the entity
+/// itself.</summary>
 internal sealed class TurnRow : ITellsOfTask
 {
     public required string ObjectType { get; init; }
@@ -96,10 +99,10 @@ internal sealed class TurnRow : ITellsOfTask
     [UnderSeal, NamesVisit]
     public required string ObjectId { get; init; }
 
-    /// <summary>0 for the thing itself, then one for each turn; -1 for the thing as it shows to those with a page of their own.</summary>
+    /// <summary>0 for the entity itself, then one number for each inbox entry; -1 for the entity as shown to those with a page of their own.</summary>
     public int Ordinal { get; init; }
 
-    /// <summary>Empty for a thing of the whole house.</summary>
+    /// <summary>Empty for an installation-wide entity.</summary>
     public required string Division { get; set; }
     public string? EnterpriseId { get; set; }
     public required string Kind { get; set; }
@@ -108,7 +111,7 @@ internal sealed class TurnRow : ITellsOfTask
     public required string State { get; set; }
     public required string Path { get; set; }
 
-    /// <summary>Empty where the thing says none; null in a row of an earlier build.</summary>
+    /// <summary>Empty where the entity states no matter; null in a row of an earlier build.</summary>
     public string? Matter { get; set; }
     public string? Tag { get; set; }
     public string? Alike { get; set; }
@@ -129,7 +132,7 @@ internal sealed class TurnRow : ITellsOfTask
 
     public string? TaskTold() => ObjectType == "task" ? ObjectId : null;
 
-    /// <summary>What it is about, and then where it came from.</summary>
+    /// <summary>The texts that say what the entity is about, followed by those that say where it came from.</summary>
     public string?[] Texts() => [Title, Matter, FromWhom, Tag, Kind];
 
     public static IEnumerable<TurnRow> Of(IStateful entity, DateTimeOffset now)
@@ -176,18 +179,18 @@ internal sealed class TurnRow : ITellsOfTask
             };
     }
 
-    /// <summary>What is wrong, as far as he may read it: people from outside read it only of what was given to them to do.</summary>
+    /// <summary>What is wrong, if the caller may read it. People from outside the bureau read it only on entries that are theirs to act on.</summary>
     public string? MatterFor(Caller caller) =>
         Matter is { Length: > 0 } && ((caller.EnterpriseId is null && !caller.IsOutside) || (Duty is { } permission && caller.May(permission))) ? Matter : null;
 
-    /// <summary>Whether it is the turn of this caller, as the inbox asks it.</summary>
+    /// <summary>Whether this entry is addressed to the caller, by the same test as the inbox query.</summary>
     public bool IsFor(Caller caller) =>
         (Duty is not { } permission || caller.May(permission))
         && (People.Length == 0 || caller.IsAmong(NameList.In(People)))
         && !caller.IsAmong(NameList.In(NotPeople))
         && ((Roles.Length == 0 && OrganisationId is null) || caller.InEachPost().Any(NamesPost));
 
-    /// <summary>Its section of the workbench. What only a head may do is an approval, unless the turn says more.</summary>
+    /// <summary>The entry's section of the workbench. What only a head may do is an approval, unless the entry says otherwise.</summary>
     public WorkGroup Section() =>
         Duty is not (Access.Permission.ApproveFiling or Access.Permission.DecideCases or Access.Permission.ManageSeals or Access.Permission.ApproveReports) ? WorkGroup
         : WorkGroup is WorkGroup.Depart or WorkGroup.Approve or WorkGroup.Seal or WorkGroup.Watch ? WorkGroup

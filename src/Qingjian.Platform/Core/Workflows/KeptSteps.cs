@@ -5,10 +5,11 @@ using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>Each line of a time line says what its entry's record says, and no line whose record stands in the log is gone.</summary>
+/// <summary>Checks that each history entry matches the record of its evidence entry, and that no history entry recorded in the evidence log is
+/// missing.</summary>
 internal sealed class KeptSteps(PlatformDb db) : IKeptEvidence
 {
-    // Lines from before time lines had records of their own point at the entry of their act, which says other things.
+    // History entries from before they had evidence records of their own point at their action's evidence entry, whose content is different.
     public const string OfLine = "\"enteredLate\":";
 
     public async Task Check(RowCheck check, CancellationToken ct)
@@ -43,7 +44,7 @@ internal sealed class KeptSteps(PlatformDb db) : IKeptEvidence
         return Task.CompletedTask;
     }
 
-    /// <summary>How a line differs from the record of its entry; null where it does not.</summary>
+    /// <summary>How a history entry differs from the record in its evidence entry; null if it does not.</summary>
     public static string? Fault(Step step, EvidenceRow? entry)
     {
         if (entry is null || entry.ObjectId != step.ObjectId)
@@ -57,7 +58,7 @@ internal sealed class KeptSteps(PlatformDb db) : IKeptEvidence
         return fields.Length > 0 ? $"办理步骤与存证时不同：{fields}" : null;
     }
 
-    // A record that was damaged itself is named where its digest is checked.
+    // A record that is itself damaged is reported where its digest is checked.
     private static JsonNode? RecordOf(EvidenceRow entry)
     {
         try

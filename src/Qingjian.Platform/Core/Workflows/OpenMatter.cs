@@ -4,15 +4,15 @@ using Qingjian.Platform.Documents.Masking;
 namespace Qingjian.Platform.Core.Workflows;
 
 /// <summary>A matter of an enterprise that has not ended.</summary>
-/// <param name="Id">Id of the thing.</param>
+/// <param name="Id">Id of the entity.</param>
 /// <param name="Kind">Chinese word for its kind, e.g. 督办.</param>
 /// <param name="Title">Number and target.</param>
 /// <param name="About">What it is about, or where it came from.</param>
-/// <param name="Step">What is to be done; of a past moment, what had happened last.</param>
-/// <param name="Since">Since when it waits for that.</param>
+/// <param name="Step">What is to be done; for a past moment, what had happened last.</param>
+/// <param name="Since">Since when the matter has been waiting for that step.</param>
 /// <param name="DueAt">When the step is due, or null; not known of a past moment.</param>
 /// <param name="Path">Its page in the console.</param>
-/// <param name="Mine">It is the caller's turn.</param>
+/// <param name="Mine">The caller has to act next.</param>
 public sealed record OpenMatter(
     string Id,
     string Kind,
@@ -25,17 +25,17 @@ public sealed record OpenMatter(
     bool Mine
 )
 {
-    /// <summary>What is wrong, in a line; null where the thing does not say, and of a past moment.</summary>
+    /// <summary>What is wrong, in one line; null where the entity does not say, and for a past moment.</summary>
     public string? Matter { get; init; }
 }
 
-/// <summary>Reads from whose turn it is, and was, what is open about an enterprise.</summary>
+/// <summary>Finds the open matters of an enterprise from its inbox entries and history.</summary>
 public static class OpenMatters
 {
-    /// <summary>Those due first come first.</summary>
+    /// <summary>Lists the open matters, earliest due first.</summary>
     /// <param name="db">Any module's context.</param>
     /// <param name="enterpriseId">The enterprise; the caller must be allowed to see it.</param>
-    /// <param name="types">Kinds of thing that he may read, as in their steps.</param>
+    /// <param name="types">Entity types that the caller may read, as in their history entries.</param>
     /// <param name="moment">A past moment; null for now.</param>
     /// <param name="ct">Cancels.</param>
     public static async Task<IReadOnlyList<OpenMatter>> OpenOf(
@@ -71,7 +71,7 @@ public static class OpenMatters
                         Matter = row.MatterFor(db.Caller),
                     }),
             ];
-        // Of things with a line before and a line after the moment, that moment lies in between.
+        // For an entity with history entries before and after the moment, that moment lies between two entries.
         var entities = rows.Where(row => row.Ordinal == 0).ToDictionary(row => row.ObjectId);
         var ids = entities.Keys.ToList();
         var steps = (await db.Set<Step>().Where(step => ids.Contains(step.ObjectId)).ToListAsync(ct)).ToLookup(step => step.ObjectId);

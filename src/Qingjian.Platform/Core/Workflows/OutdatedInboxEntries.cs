@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>Writes again the inbox items that an earlier build counted differently. The thing does not change, so its time line gets no line.</summary>
+/// <summary>Rewrites the inbox entries that an earlier build computed differently. The entity does not change, so it gets no history entry.</summary>
 public static class OutdatedInboxEntries
 {
     private const int AtOnce = 200;
@@ -41,7 +41,7 @@ public static class OutdatedInboxEntries
         }
         catch (DbUpdateConcurrencyException)
         {
-            // That act has written the items.
+            // The concurrent action has written the inbox entries.
         }
         await db.DiscardChanges();
     }

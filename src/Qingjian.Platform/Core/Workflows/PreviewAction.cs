@@ -4,10 +4,10 @@ using Qingjian.Platform.Documents.Papers.Issuing;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>文书预览: one address at which the papers of any act on a thing with a life are read before the act is taken.</summary>
+/// <summary>文书预览: one route that previews the papers of any action on an entity with a state machine, before the action is taken.</summary>
 internal static class PreviewAction
 {
-    /// <summary>How the desk of one kind of thing is asked, with the id of the thing, the name of the act and its body.</summary>
+    /// <summary>How the workflow of one entity type is called, with the entity's id, the action's name and the request body.</summary>
     internal sealed record Kind(
         string Type,
         Func<HttpContext, string, string, JsonElement, Task<Outcome<IReadOnlyList<ReadPaper.PaperSheet>>>> Ask

@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Lists;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>Things whose list is worked out in memory are found by their titles, by those who may read their pages.</summary>
+/// <summary>Entities whose list is computed in memory are found by their titles, by users who may read their pages.</summary>
 internal static class SearchedByTitle
 {
     public static Searchable Of<T>()

@@ -4,11 +4,11 @@ using Qingjian.Platform.Core.Storage;
 namespace Qingjian.Platform.Core.Workflows;
 
 /// <summary>What a head reads before he signs: one paragraph that is made from the record.</summary>
-/// <param name="Id">Of the thing.</param>
-/// <param name="Version">Of the thing as the paragraph describes it; it is sent with the act.</param>
+/// <param name="Id">Id of the entity.</param>
+/// <param name="Version">Version of the entity as the paragraph describes it; it is sent with the action.</param>
 /// <param name="Title">What is asked.</param>
 /// <param name="Why">The beginning of the paragraph.</param>
-/// <param name="Decisive">The fact that decides, which follows it in bold.</param>
+/// <param name="Decisive">The decisive fact, which follows the beginning in bold.</param>
 /// <param name="Rest">The end of the paragraph.</param>
 public sealed record SigningBrief(string Id, long Version, string Title, string Why, string Decisive, string Rest)
 {
@@ -20,13 +20,13 @@ public sealed record SigningBrief(string Id, long Version, string Title, string 
     /// <summary>Where it came from or what it is, in a word.</summary>
     public string? Tag { get; init; }
 
-    /// <summary>In a few words, what calls for a closer look. Such a thing is never signed with others.</summary>
+    /// <summary>In a few words, what calls for a closer look. Such an entity is never signed in bulk.</summary>
     public string? Warning { get; init; }
 
-    /// <summary>How it is signed from its row; null for what is opened first, as every decision and compulsory measure is.</summary>
+    /// <summary>How the entity is signed from its row; null if it must be opened first, as every decision and compulsory measure must.</summary>
     public RoutineAction? Routine { get; init; }
 
-    /// <summary>Its section and deadline, where they follow from another thing and are newer here than in its inbox item.</summary>
+    /// <summary>The entity's section and deadline, where they derive from another entity and are newer here than in its inbox entry.</summary>
     public WorkGroup? Group { get; init; }
 
     /// <inheritdoc cref="Group" />
@@ -44,27 +44,27 @@ public sealed record SigningBrief(string Id, long Version, string Title, string 
     }
 }
 
-/// <summary>The act on many by which a routine thing is signed.</summary>
+/// <summary>The bulk action by which a routine entity is signed.</summary>
 /// <param name="Act">Its name in camel case.</param>
 /// <param name="Word">Chinese word for the button.</param>
 /// <param name="Paper">What is signed, e.g. 立案审批表.</param>
 /// <param name="Follows">What follows from it, in a few words.</param>
 public sealed record RoutineAction(string Act, string Word, string Paper, string Follows)
 {
-    /// <summary>The act records an opinion. Signing from the row records the word of the button as that.</summary>
+    /// <summary>The action records an opinion. Signing from the row records the button's label as the opinion.</summary>
     public bool TakesOpinion { get; init; }
 
-    /// <summary>Name of the act that sends it back with a reason; null where that is done on its page.</summary>
+    /// <summary>Name of the action that sends the entity back with a reason; null where that is done on its page.</summary>
     public string? Back { get; init; }
 }
 
-/// <summary>Makes the briefs of one kind of thing. Register with <c>AddScoped&lt;IBriefs, …&gt;()</c>.</summary>
+/// <summary>Builds the briefs of one entity type. Register with <c>AddScoped&lt;IBriefs, …&gt;()</c>.</summary>
 public interface IBriefs
 {
-    /// <summary>The <see cref="IStateMachine.Type"/> of the things.</summary>
+    /// <summary>The <see cref="IStateMachine.Type"/> of the entities.</summary>
     string Type { get; }
 
-    /// <summary>Of those of some things that the caller sees and that wait for a signature.</summary>
+    /// <summary>The briefs of those given entities that the caller sees and that wait for a signature.</summary>
     Task<IReadOnlyList<SigningBrief>> Of(IReadOnlyList<string> ids, CancellationToken ct);
 }
 
@@ -82,7 +82,7 @@ internal static class Briefs
         CancellationToken ct
     ) => scope.GetServices<IBriefs>().FirstOrDefault(each => each.Type == type) is { } briefs ? await briefs.Of(ids, ct) : [];
 
-    /// <summary>By id and act, why a thing with a warning is left out of many.</summary>
+    /// <summary>By id and action, why an entity with a warning is left out of a bulk action.</summary>
     public static async Task<Dictionary<(string Id, string Act), Refusal>> Warned(
         this IServiceProvider scope,
         string type,

@@ -6,13 +6,13 @@ namespace Qingjian.Platform.Core.Workflows;
 /// <summary>Starts the declaration of a state transition.</summary>
 public static class Transition
 {
-    /// <summary>In these states; <see cref="Transition{TState}.To"/> says where it leads.</summary>
+    /// <summary>The action is allowed in these states; <see cref="Transition{TState}.To"/> gives its target state.</summary>
     public static Transition<TState> From<TState>(params TState[] states)
         where TState : struct, Enum => new(states);
 }
 
-/// <summary>A state transition: the states in which an act is allowed, and the state to which it leads.</summary>
-/// <typeparam name="TState">States of the thing.</typeparam>
+/// <summary>A state transition: the states in which an action is allowed, and the state to which it leads.</summary>
+/// <typeparam name="TState">States of the entity.</typeparam>
 public sealed class Transition<TState>
     where TState : struct, Enum
 {
@@ -24,81 +24,79 @@ public sealed class Transition<TState>
     internal IReadOnlyList<TState> Else { get; private init; } = [];
     internal IReadOnlyList<TState> Starts => from;
 
-    /// <summary>Where it leads; without it the state stays.</summary>
+    /// <summary>Sets the target state; without one the state does not change.</summary>
     public Transition<TState> To(TState state) => new(from) { Leads = state, Else = Else };
 
-    /// <summary>Where it may lead instead; the act says so by setting the state itself.</summary>
+    /// <summary>Alternative target states; the action chooses one by setting the state itself.</summary>
     public Transition<TState> Or(params TState[] states) => new(from) { Leads = Leads, Else = states };
 }
 
-/// <summary>One act of a state machine.</summary>
+/// <summary>One action of a state machine.</summary>
 /// <param name="Kind">As the history names it, e.g. <c>order.accept</c>.</param>
 /// <param name="Label">Chinese word.</param>
-/// <param name="Class">Its class, which the services make.</param>
-/// <param name="Permission">Of whoever may take it; null for the program itself.</param>
+/// <param name="Class">The action's class, which the service container creates.</param>
+/// <param name="Permission">The permission needed for the action; null for a system action.</param>
 /// <param name="From">The states that allow it.</param>
-/// <param name="Also">A further duty that may take it.</param>
+/// <param name="Also">A further permission that allows the action.</param>
 public sealed record ActionSummary(string Kind, string Label, Type Class, Permission? Permission, IReadOnlyList<Enum> From, Permission? Also);
 
 /// <summary>A state machine of any entity type, for code that goes through all of them.</summary>
 public interface IStateMachine
 {
-    /// <summary>Kind of the thing in trail and log, e.g. <c>order</c>.</summary>
+    /// <summary>Entity type in the audit log and the evidence log, e.g. <c>order</c>.</summary>
     string Type { get; }
 
-    /// <summary>Chinese word for the thing.</summary>
+    /// <summary>Chinese label of the entity type.</summary>
     string Label { get; }
 
-    /// <summary>Topic of live signals that pages of this thing listen to.</summary>
+    /// <summary>Topic of the live signals that pages of this entity type subscribe to.</summary>
     string Topic { get; }
 }
 
-/// <summary>
-/// The state machine of one entity type. It is a table of acts (commands), each with its label, its duty (permission) and its transition. Routes, refusals,
-/// time line, audit trail, evidence, live signals and the buttons of a page are derived from it.
-/// </summary>
-/// <typeparam name="T">The thing.</typeparam>
+/// <summary>The state machine of one entity type. It is a table of actions, each with its label, permission and transition. Routes, refusals, history, audit
+/// log, evidence, live signals and the buttons of a page are derived from it.</summary>
+/// <typeparam name="T">The entity type.</typeparam>
 public abstract class StateMachine<T> : IStateMachine
     where T : class, IStateful
 {
     private protected StateMachine(string type, string word, string refusal, string topic, string trail) =>
         (Type, Label, Refusal, Topic, AuditPrefix) = (type, word, refusal, topic, trail);
 
-    /// <summary>Kind of the thing in trail and log, e.g. <c>order</c>.</summary>
+    /// <summary>Entity type in the audit log and the evidence log, e.g. <c>order</c>.</summary>
     public string Type { get; }
 
-    /// <summary>Chinese word for the thing.</summary>
+    /// <summary>Chinese label of the entity type.</summary>
     public string Label { get; }
 
-    /// <summary>Code of the refusal for an act that the state does not allow.</summary>
+    /// <summary>Refusal code for an action that the state does not allow.</summary>
     public string Refusal { get; }
 
     /// <inheritdoc />
     public string Topic { get; }
 
-    /// <summary>How the names of its acts begin, e.g. <c>order</c> in <c>order.accept</c>.</summary>
+    /// <summary>Prefix of the action names, e.g. <c>order</c> in <c>order.accept</c>.</summary>
     public string AuditPrefix { get; }
 
     internal List<ActionDefinition<T>> Actions { get; } = [];
 
-    /// <summary>Its acts in the order of their declaration, for code that describes them.</summary>
+    /// <summary>The actions in declaration order, for code that describes them.</summary>
     public IEnumerable<ActionSummary> Declared =>
         Actions.Select(row => new ActionSummary($"{AuditPrefix}.{row.Name}", row.Label, row.Act, row.Permission, [.. row.Starts.Cast<Enum>()], row.Also));
 
-    // Acts that are one act on many, and why all acts are taken singly (BulkRules).
+    // Chains of actions that form one bulk action, and why all actions are taken one entity at a time (BulkRules).
     internal List<(string Name, string Word, List<ActionDefinition<T>> Rows)> Chains { get; } = [];
     internal string? Singly { get; set; }
 
-    // What starts when the thing comes into a state.
+    // Runs when the entity enters a state.
     internal Action<IServiceProvider, T, DateTimeOffset>? Entered { get; private protected set; }
 
-    // A sentence on why an act of these states is not for now.
+    // Builds a sentence on why an action that is allowed in these states cannot be taken now.
     private protected Func<T, IEnumerable<object>, string>? Order { get; set; }
 
     internal abstract string StateLabelOf(T entity);
     internal abstract object StateOf(T entity);
 
-    // The row of an act class that is open now; else the first, whose refusal then says why not.
+    // The definition of an action class that is available now; otherwise the first, whose refusal then says why not.
     internal ActionDefinition<T> FindAction(Type act, T entity)
     {
         var rows = Actions.Where(row => row.Act == act).ToList();
@@ -107,7 +105,7 @@ public abstract class StateMachine<T> : IStateMachine
             ?? throw new InvalidOperationException($"{act.Name} is not declared in the life of {Type}.");
     }
 
-    // Why the state does not allow it, with the words of what the caller may do instead.
+    // The refusal for an action that the state does not allow, with the labels of what the caller may do instead.
     internal Refusal StateRefusal(ActionDefinition<T> row, T entity, IReadOnlyList<string> open) =>
         Vocabulary.Refusal.Of(
             row.Refusal ?? Refusal,
@@ -120,17 +118,17 @@ public abstract class StateMachine<T> : IStateMachine
 }
 
 /// <summary>A state machine together with the enumeration of its states, each of which has its label from <see cref="LabelAttribute"/>.</summary>
-/// <typeparam name="T">The thing.</typeparam>
+/// <typeparam name="T">The entity type.</typeparam>
 /// <typeparam name="TState">Its states.</typeparam>
 public sealed class StateMachine<T, TState> : StateMachine<T>
     where T : class, IStateful<TState>
     where TState : struct, Enum
 {
-    /// <param name="type">Kind of the thing in trail and log, e.g. <c>order</c>; acts are called <c>order.accept</c>.</param>
-    /// <param name="word">Chinese word for the thing, for refusals.</param>
-    /// <param name="refusal">Code of the refusal for an act that the state does not allow.</param>
+    /// <param name="type">Entity type in the audit log and the evidence log, e.g. <c>order</c>; actions are named like <c>order.accept</c>.</param>
+    /// <param name="word">Chinese label of the entity type, for refusals.</param>
+    /// <param name="refusal">Refusal code for an action that the state does not allow.</param>
     /// <param name="topic">Topic of live signals; the type's plural when null.</param>
-    /// <param name="trail">How the names of its acts begin; the type when null.</param>
+    /// <param name="trail">Prefix of the action names; the type when null.</param>
     public StateMachine(string type, string word, string refusal = "act-not-allowed", string? topic = null, string? trail = null)
         : base(type, word, refusal, topic ?? Plural(type), trail ?? type) { }
 
@@ -142,14 +140,14 @@ public sealed class StateMachine<T, TState> : StateMachine<T>
             _ => type + "s",
         };
 
-    /// <summary>An act for people: a route, a button, a duty.</summary>
-    /// <param name="name">Name in addresses and in the trail, e.g. <c>send-back</c>.</param>
+    /// <summary>A user action: a route, a button, a permission.</summary>
+    /// <param name="name">Name in routes and in the audit log, e.g. <c>send-back</c>.</param>
     /// <param name="word">Chinese word, e.g. 退回.</param>
-    /// <param name="permission">Duty of whoever may do it.</param>
+    /// <param name="permission">Permission needed for the action.</param>
     /// <param name="transition">From where to where.</param>
-    /// <param name="path">Last part of the route, where it is not the name; empty for <c>PUT /{id}</c>, which edits the thing itself.</param>
-    /// <param name="closed">Code of the refusal in other states, where it is not that of the life.</param>
-    /// <param name="also">A further duty that may do it too, at the address where <see cref="WorkflowsModule"/> maps it for that duty.</param>
+    /// <param name="path">Last part of the route, where it is not the name; empty for <c>PUT /{id}</c>, which edits the entity itself.</param>
+    /// <param name="closed">Refusal code in other states, if it differs from the state machine's.</param>
+    /// <param name="also">A further permission that also allows the action, on the route that <see cref="WorkflowsModule"/> maps for that permission.</param>
     public StateMachine<T, TState> UserAction<TAction, TRequest>(string name, string word, Permission permission, Transition<TState> transition, string? path = null, string? closed = null, Permission? also = null)
         where TAction : EntityAction<T, TRequest>
         where TRequest : IRequest
@@ -158,10 +156,10 @@ public sealed class StateMachine<T, TState> : StateMachine<T>
         return this;
     }
 
-    /// <summary>An act for people that does no more than move the thing.</summary>
-    /// <param name="name">Name in addresses and in the trail.</param>
+    /// <summary>A user action that only changes the entity's state.</summary>
+    /// <param name="name">Name in routes and in the audit log.</param>
     /// <param name="word">Chinese word.</param>
-    /// <param name="permission">Duty of whoever may do it.</param>
+    /// <param name="permission">Permission needed for the action.</param>
     /// <param name="transition">From where to where.</param>
     /// <param name="guard">Why this caller cannot do it now; null when he can.</param>
     public StateMachine<T, TState> UserAction<TRequest>(string name, string word, Permission permission, Transition<TState> transition, Func<T, Caller, Refusal?>? guard = null)
@@ -171,7 +169,7 @@ public sealed class StateMachine<T, TState> : StateMachine<T>
         return this;
     }
 
-    /// <summary>An act for people that answers something of its own instead of what the other acts answer.</summary>
+    /// <summary>A user action that returns a response of its own instead of that of the other actions.</summary>
     public StateMachine<T, TState> UserAction<TAction, TRequest, TAnswer>(
         string name,
         string word,
@@ -187,8 +185,8 @@ public sealed class StateMachine<T, TState> : StateMachine<T>
         return this;
     }
 
-    /// <summary>An act for people on a part of the thing, e.g. a paper of a case. A route made by hand finds the part and takes the act through
-    /// <see cref="Workflow{T}"/>; it is offered beside the part.</summary>
+    /// <summary>A user action on a part of the entity, e.g. a paper of a case. A hand-written route finds the part and runs the action through
+    /// <see cref="Workflow{T}"/>; the action is offered beside the part.</summary>
     public StateMachine<T, TState> OnPart<TAction, TRequest>(string name, string word, Permission permission, Transition<TState> transition)
         where TAction : EntityAction<T, TRequest>
         where TRequest : IRequest
@@ -197,11 +195,11 @@ public sealed class StateMachine<T, TState> : StateMachine<T>
         return this;
     }
 
-    /// <summary>An act that nobody clicks: the clock, a fact or another module takes it through <see cref="Workflow{T}.Run"/>.</summary>
-    /// <param name="name">Name in the trail.</param>
+    /// <summary>An action that no user clicks: a timer, an event or another module runs it through <see cref="Workflow{T}.Run"/>.</summary>
+    /// <param name="name">Name in the audit log.</param>
     /// <param name="word">Chinese word.</param>
     /// <param name="transition">From where to where.</param>
-    /// <param name="permission">For an act of people whose route is made by hand and takes it through <see cref="Workflow{T}"/>: whom to offer it.</param>
+    /// <param name="permission">For a user action whose hand-written route runs it through <see cref="Workflow{T}"/>: to whom it is offered.</param>
     public StateMachine<T, TState> SystemAction<TAction, TRequest>(string name, string word, Transition<TState> transition, Permission? permission = null)
         where TAction : EntityAction<T, TRequest>
     {
@@ -209,21 +207,22 @@ public sealed class StateMachine<T, TState> : StateMachine<T>
         return this;
     }
 
-    /// <summary>The act before this may be taken by the guests of an <see cref="Storage.IShared"/> thing too; all others they only watch.</summary>
+    /// <summary>The guests of an <see cref="Storage.IShared"/> entity may take the preceding action too; they can only watch all other actions.</summary>
     public StateMachine<T, TState> ForGuests()
     {
         Actions[^1].ForGuests = true;
         return this;
     }
 
-    /// <summary>The act before this is as good as a signature: where the policy says so, password or code are asked again.</summary>
+    /// <summary>The preceding action is equivalent to a signature: where the policy says so, the password or code must be entered again.</summary>
     public StateMachine<T, TState> RequiresReauthentication()
     {
         Actions[^1].RequiresReauthentication = true;
         return this;
     }
 
-    /// <summary>The acts before this, back to the last such line, are steps of a law: a state that does not allow one of them names its article.</summary>
+    /// <summary>The actions declared since the last such call are steps prescribed by law: the refusal in a state that does not allow one of them cites its
+    /// article.</summary>
     /// <param name="article">As people read it, e.g. 行政强制法第二十八条.</param>
     public StateMachine<T, TState> UnderArticle(string article)
     {
@@ -232,9 +231,9 @@ public sealed class StateMachine<T, TState> : StateMachine<T>
         return this;
     }
 
-    /// <summary>Some acts that lead nowhere are open in other states too, while something holds of the thing.</summary>
-    /// <param name="holds">Looks at the row alone.</param>
-    /// <param name="names">Names of acts that were declared before.</param>
+    /// <summary>Some actions that do not change the state are available in other states too, while the entity meets a condition.</summary>
+    /// <param name="holds">The condition, which reads only the entity's row.</param>
+    /// <param name="names">Names of actions that are already declared.</param>
     public StateMachine<T, TState> AlsoWhile(Func<T, bool> holds, params IEnumerable<string> names)
     {
         foreach (var name in names)
@@ -243,16 +242,16 @@ public sealed class StateMachine<T, TState> : StateMachine<T>
     }
 
     /// <summary>Adds a sentence to every refusal that comes from the state: which steps were left out, and which rule asks for them.</summary>
-    /// <param name="why">Is given the thing and the states that allow the act.</param>
+    /// <param name="why">Receives the entity and the states that allow the action.</param>
     public StateMachine<T, TState> InOrder(Func<T, IReadOnlyList<TState>, string> why)
     {
         Order = (entity, starts) => why(entity, [.. starts.Cast<TState>()]);
         return this;
     }
 
-    /// <summary>What starts whenever the thing comes into a state, its first included: the clock of the step.</summary>
-    /// <typeparam name="TService">Service that knows how.</typeparam>
-    /// <param name="start">Changes the thing, which stands in the new state by now.</param>
+    /// <summary>What starts whenever the entity enters a state, including the initial state: the deadline of that step.</summary>
+    /// <typeparam name="TService">The service that starts the deadline.</typeparam>
+    /// <param name="start">Changes the entity, which is already in the new state.</param>
     public StateMachine<T, TState> Entering<TService>(Action<TService, T, DateTimeOffset> start)
         where TService : notnull
     {

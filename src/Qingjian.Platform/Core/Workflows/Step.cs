@@ -3,10 +3,8 @@ using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>
-/// A history entry, one line of the time line of an entity: who did what, when, and why. It is appended with the act and never changed.
-/// <see cref="ModuleDb.Commit"/> also enters it into the evidence log and the audit trail.
-/// </summary>
+/// <summary>One entry in the history of an entity: who did what, when, and why. It is appended with the action and never changed. <see cref="ModuleDb.Commit"/>
+/// also enters it into the evidence log and the audit log.</summary>
 public sealed class Step
 {
     /// <summary>Counts steps in the order they were written.</summary>
@@ -15,26 +13,26 @@ public sealed class Step
     /// <summary>Random id.</summary>
     public required string Id { get; init; }
 
-    /// <summary>Kind of the thing, e.g. <c>order</c>, <c>task</c>, <c>case</c>.</summary>
+    /// <summary>Type of the entity, e.g. <c>order</c>, <c>task</c>, <c>case</c>.</summary>
     public required string ObjectType { get; init; }
 
-    /// <summary>Id of the thing.</summary>
+    /// <summary>Id of the entity.</summary>
     [UnderSeal, NamesVisit]
     public required string ObjectId { get; init; }
 
-    /// <summary>Server time of the act.</summary>
+    /// <summary>Server time of the action.</summary>
     public DateTimeOffset At { get; init; }
 
     /// <summary>Person, or <c>system</c>.</summary>
     public required string PersonId { get; init; }
 
-    /// <summary>Name then.</summary>
+    /// <summary>The person's name at that time.</summary>
     public required string PersonName { get; init; }
 
-    /// <summary>Title of the post then.</summary>
+    /// <summary>The title of the post at that time.</summary>
     public required string Post { get; init; }
 
-    /// <summary>The act, e.g. <c>task.dispatch</c>.</summary>
+    /// <summary>The action, e.g. <c>task.dispatch</c>.</summary>
     public required string Kind { get; init; }
 
     /// <summary>Chinese line shown to people.</summary>
@@ -43,28 +41,28 @@ public sealed class Step
     /// <summary>Reason given.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>State before; null where the thing began or has none.</summary>
+    /// <summary>State before; null where the entity was just created or has no state.</summary>
     public string? FromState { get; init; }
 
     /// <summary>State after.</summary>
     public string? ToState { get; init; }
 
-    /// <summary>Digest of what the step fixed (a sealed record, a paper), hexadecimal SHA-256.</summary>
+    /// <summary>Digest of what the step froze (a sealed record, a paper), hexadecimal SHA-256.</summary>
     public string? Sha256 { get; init; }
 
-    /// <summary>Page of the console that tells more, for officers.</summary>
+    /// <summary>The console page with more detail, for officers.</summary>
     public string? Path { get; init; }
 
     /// <summary>Id of its entry in the evidence log.</summary>
     public string? EntryId { get; set; }
 
-    /// <summary>What else the evidence entry keeps of the moment, beside the line itself.</summary>
+    /// <summary>Further data that the evidence entry stores besides the history entry itself.</summary>
     internal object? Detail { get; init; }
 
-    /// <summary>Taken through the table of the thing's life.</summary>
+    /// <summary>The action was run through the entity's state machine.</summary>
     internal bool Declared { get; init; }
 
-    /// <summary>The line as the audit trail shows it, where things of all kinds stand together.</summary>
+    /// <summary>The entry's text in the audit log, where entities of all types appear together.</summary>
     internal string TrailTitle { get; init; } = "";
 }
 
@@ -83,27 +81,27 @@ public sealed record StepView(
     string? Sha256
 )
 {
-    /// <summary>The line, without an informant.</summary>
+    /// <summary>The title, with any informant masked.</summary>
     public string Title { get; init; } = KeptLines.Shown(ObjectType, Kind, Title);
 
-    /// <summary>The reason, without an informant.</summary>
+    /// <summary>The reason, with any informant masked.</summary>
     public string? Reason { get; init; } = KeptLines.Shown(ObjectType, Kind, Reason);
 }
 
-/// <summary>Somebody who did earlier and elsewhere what the caller now brings in.</summary>
+/// <summary>The person who took an action earlier and elsewhere, which the caller now enters.</summary>
 public sealed record OriginalActor(string PersonId, string Name, string Post);
 
-/// <summary>Writing and reading time lines.</summary>
+/// <summary>Writing and reading the history of entities.</summary>
 public static class EntityHistory
 {
-    /// <summary>How the line of a step ends that its doer did not enter himself.</summary>
+    /// <summary>The ending of a history entry that was entered on behalf of its actor.</summary>
     internal const string EnteredForAnother = "代为录入";
 
     private const string ObjectionEntered = "credit-rating.enter-objection";
     private const string ObjectionWithdrawn = "credit-rating.withdraw-objection";
 
-    /// <summary>The lines of these acts name their doer, and after their words who brought them in. Rights, audit trail and the actor of the entries stay
-    /// the caller's.</summary>
+    /// <summary>The history entries of these actions name the original actor and, after their text, who entered them. Permissions, the audit log and the
+    /// evidence entries still use the caller.</summary>
     public static async Task<T> DoneBy<T>(this ModuleDb db, OriginalActor doer, Func<Task<T>> acts)
     {
         ArgumentNullException.ThrowIfNull(db);
@@ -121,15 +119,16 @@ public static class EntityHistory
         }
     }
 
-    /// <summary>Puts the act on the time line of its object; the next <see cref="ModuleDb.Commit"/> writes it with entry and audit record.</summary>
+    /// <summary>Adds the action to the history of its object; the next <see cref="ModuleDb.Commit"/> writes it with its evidence entry and audit
+    /// record.</summary>
     /// <param name="db">Context of the module.</param>
-    /// <param name="audit">The act; its kind, title and reason are the line.</param>
+    /// <param name="audit">The audit record; its kind, title and reason make up the history entry.</param>
     /// <param name="from">State before.</param>
     /// <param name="to">State after.</param>
-    /// <param name="sha256">Digest of what the step fixed.</param>
-    /// <param name="path">Page that tells more.</param>
-    /// <param name="detail">What else the evidence entry is to keep.</param>
-    /// <param name="line">The line, where the act's title names the thing and the page of the thing need not.</param>
+    /// <param name="sha256">Digest of what the step froze.</param>
+    /// <param name="path">The page with more detail.</param>
+    /// <param name="detail">Further data to store in the evidence entry.</param>
+    /// <param name="line">Text of the history entry, where the audit record's title names the entity, which the entity's own page need not do.</param>
     public static Step Note(
         this ModuleDb db,
         AuditRecord audit,
@@ -170,8 +169,8 @@ public static class EntityHistory
         return step;
     }
 
-    /// <summary>The steps without those that begin or name a planned visit of which the caller may not know. An enterprise does not read an
-    /// objection that was entered in its name and withdrawn, or the withdrawal: they tell of another enterprise.</summary>
+    /// <summary>The steps, except those that begin or name a planned visit of which the caller may not know. An enterprise does not see an objection that was
+    /// entered in its name and withdrawn, or the withdrawal, because they concern another enterprise.</summary>
     public static IQueryable<Step> KnownSteps(this ModuleDb db)
     {
         ArgumentNullException.ThrowIfNull(db);
@@ -186,7 +185,7 @@ public static class EntityHistory
         );
     }
 
-    /// <summary>The time line of some objects, newest first.</summary>
+    /// <summary>The history of the given objects, newest first.</summary>
     public static IQueryable<StepView> Of(this IQueryable<Step> steps, IReadOnlyCollection<string> objectIds) =>
         steps
             .Where(s => objectIds.Contains(s.ObjectId))

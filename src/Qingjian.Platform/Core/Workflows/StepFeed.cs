@@ -2,25 +2,25 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>That a thing moved, without who moved it and what he wrote.</summary>
-/// <param name="Kind">Kind of the thing, e.g. <c>order</c>.</param>
-/// <param name="Id">Id of the thing.</param>
-/// <param name="Act">The act, e.g. <c>order.accept</c>.</param>
+/// <summary>Reports an action on an entity, without who took it or what he wrote.</summary>
+/// <param name="Kind">Type of the entity, e.g. <c>order</c>.</param>
+/// <param name="Id">Id of the entity.</param>
+/// <param name="Act">The action, e.g. <c>order.accept</c>.</param>
 /// <param name="At">When.</param>
-/// <param name="Division">Where the thing lies.</param>
-/// <param name="FromState">State before; null where it began.</param>
+/// <param name="Division">Division of the entity.</param>
+/// <param name="FromState">State before; null if the action created the entity.</param>
 /// <param name="ToState">State after.</param>
 public sealed record EntityMoved(string Kind, string Id, string Act, DateTimeOffset At, string Division, string? FromState, string? ToState)
 {
     /// <summary>Id of the step: the same however often it is read.</summary>
     public string StepId { get; init; } = "";
 
-    /// <summary>Page of the thing in the console.</summary>
+    /// <summary>Page of the entity in the console.</summary>
     public string Path { get; init; } = "";
 }
 
-/// <summary>Steps in the order of the evidence log. Their own positions would not do for a cursor: PostgreSQL may commit a lower one after a higher one.
-/// The log has one writer and no gaps.</summary>
+/// <summary>Steps in the order of the evidence log. Their own positions cannot serve as a cursor, because PostgreSQL may commit a lower position after a higher
+/// one. The log has one writer and no gaps.</summary>
 public sealed class StepFeed
 {
     private readonly PlatformDb db;
@@ -30,10 +30,10 @@ public sealed class StepFeed
     /// <summary>How many entries the log holds.</summary>
     public async Task<long> Length(CancellationToken ct) => await db.Evidence.IgnoreQueryFilters().MaxAsync(entry => entry.LogIndex, ct) + 1 ?? 0;
 
-    /// <summary>The steps among some entries that lie in the area of an official, and under no seal that binds him.</summary>
+    /// <summary>The steps in a range of log entries that are in the calling official's area and under no seal that applies to that official.</summary>
     /// <param name="from">First index in the log.</param>
     /// <param name="until">Exclusive.</param>
-    /// <param name="types">Kinds of thing that he may read.</param>
+    /// <param name="types">Entity types that the caller may read.</param>
     /// <param name="ct">Cancels.</param>
     public Task<List<EntityMoved>> Between(long from, long until, IReadOnlyCollection<string> types, CancellationToken ct)
     {

@@ -6,41 +6,41 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>What the evidence log says of a line of a time line.</summary>
+/// <summary>What the evidence log says about a history entry.</summary>
 public enum StepProof
 {
-    /// <summary>It says what was entered, and the entry leads to the root of the signed checkpoint.</summary>
+    /// <summary>The history entry matches its evidence entry, which leads to the root of the signed checkpoint.</summary>
     [Label("与存证一致", Tone.Good)]
     Proved,
 
-    /// <summary>It says what stands in the log; the next checkpoint will cover it.</summary>
+    /// <summary>The history entry matches the log; the next checkpoint will cover it.</summary>
     [Label("一致，待签检查点", Tone.Blue)]
     Entered,
 
-    /// <summary>Its entry has not reached the log, or another process holds the log.</summary>
+    /// <summary>The evidence entry has not reached the log, or another process holds the log.</summary>
     [Label("暂未核对", Tone.Near)]
     Waiting,
 
-    /// <summary>The line, its record or its entry was changed.</summary>
+    /// <summary>The history entry, its record or its log entry was changed.</summary>
     [Label("与存证不符", Tone.Bad)]
     Differs,
 }
 
-/// <summary>A line with its proof.</summary>
-/// <param name="Step">The line.</param>
+/// <summary>A history entry with its proof.</summary>
+/// <param name="Step">The history entry.</param>
 /// <param name="LogIndex">Place of its entry in the log, from 0.</param>
 /// <param name="Sha256">Digest in that entry.</param>
 /// <param name="Proof">What the log says.</param>
 public sealed record ProvedStep(Step Step, long? LogIndex, string? Sha256, StepProof Proof);
 
-/// <summary>A time line held against the log.</summary>
+/// <summary>A history verified against the evidence log.</summary>
 /// <param name="Steps">Oldest first.</param>
-/// <param name="Lost">Steps that were entered and are no longer on the line.</param>
+/// <param name="Lost">The number of steps that are in the evidence log but missing from the history.</param>
 /// <param name="LogSize">Entries under the checkpoint; null where this process cannot read the log.</param>
 /// <param name="Root">Its root, hexadecimal SHA-256.</param>
 public sealed record ProvedLine(IReadOnlyList<ProvedStep> Steps, int Lost, long? LogSize, string? Root);
 
-/// <summary>Holds time lines against the evidence log: line to record, record to digest, digest to entry, entry to checkpoint.</summary>
+/// <summary>Verifies histories against the evidence log: history entry to record, record to digest, digest to log entry, log entry to checkpoint.</summary>
 public sealed class StepProofs
 {
     private readonly PlatformDb db;
@@ -49,9 +49,9 @@ public sealed class StepProofs
 
     internal StepProofs(PlatformDb db, LocalEvidenceLog evidenceLog, Sequencer sequencer) => (this.db, this.evidenceLog, this.sequencer) = (db, evidenceLog, sequencer);
 
-    /// <summary>The lines of some objects, which the caller may see.</summary>
+    /// <summary>Verifies the histories of some objects that the caller may see.</summary>
     /// <param name="objects">The objects.</param>
-    /// <param name="sign">Has a checkpoint signed first where the last one does not cover them: for a proof that is printed.</param>
+    /// <param name="sign">Has a checkpoint signed first if the last one does not cover the entries; for a proof that is printed.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<ProvedLine> Of(IReadOnlyCollection<EvidenceObject> objects, bool sign, CancellationToken ct)
     {

@@ -2,20 +2,20 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>A step of a thing that is about an enterprise.</summary>
+/// <summary>A history entry of an entity that concerns an enterprise.</summary>
 /// <param name="Step">The step.</param>
-/// <param name="Kind">Chinese word for the kind of the thing, e.g. 信用评价.</param>
+/// <param name="Kind">Chinese label of the entity type, e.g. 信用评价.</param>
 /// <param name="Title">Its number and target.</param>
 /// <param name="Path">Its page in the console.</param>
 public sealed record StepAbout(Step Step, string Kind, string Title, string Path);
 
-/// <summary>Reads what was done with the things of an enterprise.</summary>
+/// <summary>Reads the history of the entities that concern an enterprise.</summary>
 public static class StepsAbout
 {
     /// <summary>The latest first.</summary>
     /// <param name="db">Any module's context.</param>
     /// <param name="enterpriseId">The enterprise; the caller must be allowed to see it.</param>
-    /// <param name="types">Kinds of thing that he may read, as in their steps.</param>
+    /// <param name="types">Entity types that the caller may read, as in their history entries.</param>
     /// <param name="until">Nothing after this moment; null for all.</param>
     /// <param name="max">Steps wanted.</param>
     /// <param name="ct">Cancels.</param>

@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Core.Workflows;
 // The choice among the posts of a person who works in several at once.
 public sealed partial class Workflow<T>
 {
-    /// <summary>Whether there is anything to do an open act to, and what stands in the caller's way.</summary>
+    /// <summary>Whether an action that the state allows has anything to work on, and what blocks the caller from taking it.</summary>
     internal async Task<(bool Useful, Refusal? Why)> CheckGuard(ActionDefinition<T> row, T entity, CancellationToken ct)
     {
         var looking = db.Caller;
@@ -23,7 +23,8 @@ public sealed partial class Workflow<T>
         }
     }
 
-    // Asks the guard in each of the caller's posts that has the duty, until one lets him act. What bars the person bars him in all of them.
+    // Runs the guard in each of the caller's posts that has the permission, until one allows the action. A refusal that concerns the person applies in every
+    // post.
     private async Task<Prospect> BestPost(ActionDefinition<T> row, T entity, object? part, CancellationToken ct)
     {
         var (looking, best) = (db.Caller, (Prospect?)null);

@@ -8,24 +8,24 @@ using Qingjian.Platform.Messaging.Live;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>What the caller may do next with a thing, and what still stands in the way.</summary>
-/// <param name="Act">Name of the act in camelCase, e.g. <c>sendBack</c>.</param>
+/// <summary>What the caller may do next with an entity, and what still blocks it.</summary>
+/// <param name="Act">Name of the action in camelCase, e.g. <c>sendBack</c>.</param>
 /// <param name="Word">Chinese word for the button.</param>
 /// <param name="Blocked">Why it cannot be done yet; null when it can.</param>
 /// <param name="Asks">What has to be filled in for it.</param>
 public sealed record NextAction(string Act, string Word, string? Blocked, InputKind Asks)
 {
-    /// <summary>Console address of the form in which what stands in the way is mended; null where there is none.</summary>
+    /// <summary>Console address of the form in which the blocking problem can be fixed; null if there is none.</summary>
     public string? MendPath { get; init; }
 
-    /// <summary>Its papers can be read before it is done.</summary>
+    /// <summary>The action's papers can be previewed before it is taken.</summary>
     public bool Previews { get; init; }
 
-    /// <summary>Where the body of the act is sent to read them; null where there are none, or the caller may not read papers.</summary>
+    /// <summary>Where the action's request body is sent to preview its papers; null where there are none, or the caller may not read papers.</summary>
     public string? PreviewPath { get; init; }
 }
 
-/// <summary>What an act wants to know from whoever takes it.</summary>
+/// <summary>The input that an action needs from the user.</summary>
 public enum InputKind
 {
     /// <summary>Nothing: a click is enough.</summary>
@@ -38,11 +38,9 @@ public enum InputKind
     Form,
 }
 
-/// <summary>
-/// The command handler of one entity type. It loads the row as far as the caller may see it, and checks state, version, reason and guard in this order. Then
-/// it runs the act and commits the change with its time line, audit record, evidence, inbox items and events in one transaction.
-/// </summary>
-/// <typeparam name="T">The thing.</typeparam>
+/// <summary>The command handler of one entity type. It loads the row as far as the caller may see it, and checks state, version, reason and guard in this
+/// order. Then it runs the action and commits the change with its history entry, audit record, evidence, inbox entries and events in one transaction.</summary>
+/// <typeparam name="T">The entity type.</typeparam>
 public sealed partial class Workflow<T>
     where T : class, IStateful
 {
@@ -55,27 +53,30 @@ public sealed partial class Workflow<T>
     internal Workflow(ModuleDb db, StateMachine<T> stateMachine, IServiceProvider services, AuditTrail auditTrail, LiveSignals live) =>
         (this.db, this.stateMachine, this.services, this.auditTrail, this.live) = (db, stateMachine, services, auditTrail, live);
 
-    /// <summary>Runs and commits an act that the program itself asks for, such as a listener or another module, on a row that is already loaded.</summary>
-    /// <returns>Why it may not be done; null when it was. A refusal forgets every pending change of the module's context.</returns>
-    /// <exception cref="DbUpdateConcurrencyException">Somebody else changed the thing meanwhile; nothing was written.</exception>
+    /// <summary>Runs and commits an action requested by the program itself, such as by an event handler or another module, on a row that is already
+    /// loaded.</summary>
+    /// <returns>The refusal, or null when the action was taken. A refusal discards every pending change of the module's context.</returns>
+    /// <exception cref="DbUpdateConcurrencyException">Somebody else changed the entity meanwhile; nothing was written.</exception>
     public async Task<Refusal?> Run<TAction, TRequest>(T entity, TRequest request, CancellationToken ct)
         where TAction : EntityAction<T, TRequest>
         where TRequest : notnull => (await RunAndCommit(stateMachine.FindAction(typeof(TAction), entity), entity, null, request, ct)).Refused;
 
-    /// <summary>Checks the state only: says why it does not allow the act, or null when it does. Call it before storing something that the act needs.</summary>
+    /// <summary>Checks the state only: says why it does not allow the action, or null when it does. Call it before storing something that the action
+    /// needs.</summary>
     public async Task<Refusal?> StateRefusal<TAction>(T entity, CancellationToken ct) =>
         stateMachine.FindAction(typeof(TAction), entity) is var row && row.IsAllowedFor(entity) ? null : await Closed(row, entity, ct);
 
-    /// <summary>One act on many things, each in a commit of its own. What another process took meanwhile, or what is refused, is left out.</summary>
-    /// <param name="ids">Ids of the things.</param>
-    /// <param name="request">What is asked of each; null leaves it alone.</param>
+    /// <summary>Runs one action on many entities, each in its own commit. Entities that another process handled meanwhile, or for which the action is refused,
+    /// are skipped.</summary>
+    /// <param name="ids">Ids of the entities.</param>
+    /// <param name="request">Builds the request for an entity; a null result skips that entity.</param>
     /// <param name="ct">Cancels.</param>
     /// <returns>How many were done.</returns>
     public Task<int> RunOnEach<TAction, TRequest>(IEnumerable<string> ids, Func<T, TRequest?> request, CancellationToken ct)
         where TAction : EntityAction<T, TRequest>
         where TRequest : class => RunOnEach<TAction, TRequest>(db.Set<T>(), ids, request, ct);
 
-    /// <summary>The same on things that are found among other rows than those the caller may know of.</summary>
+    /// <summary>Runs one action on many entities, which are looked up in the given query instead of among the rows that the caller may see.</summary>
     public Task<int> RunOnEach<TAction, TRequest>(IQueryable<T> among, IEnumerable<string> ids, Func<T, TRequest?> request, CancellationToken ct)
         where TAction : EntityAction<T, TRequest>
         where TRequest : class
@@ -89,7 +90,8 @@ public sealed partial class Workflow<T>
         );
     }
 
-    /// <summary>The same for a change that moves them nowhere, on those that are <paramref name="still"/> meant. It gives its line, or null for none.</summary>
+    /// <summary>Applies a change that leaves the state as it is to many entities, each in its own commit, if they meet <paramref name="still"/>. The change
+    /// returns its history text, or null if nothing changed.</summary>
     internal Task<int> Amend(IEnumerable<string> ids, Expression<Func<T, bool>> still, string name, Func<T, string?> change, CancellationToken ct) =>
         OneByOne(ids, async id =>
         {
@@ -116,16 +118,16 @@ public sealed partial class Workflow<T>
             {
                 await db.DiscardChanges();
             }
-            // A commit goes through all that the context holds: without this the thousandth would pay for all before it.
+            // A commit scans everything that the context tracks. Without detaching, the thousandth entity would pay for all those before it.
             foreach (var written in db.ChangeTracker.Entries().Where(entry => entry.State == EntityState.Unchanged && !held.Contains(entry.Entity)).ToList())
                 written.State = EntityState.Detached;
         }
         return done;
     }
 
-    /// <summary>Starts the creation of an entity with the first line of its time line. <see cref="Commit"/> commits it.</summary>
-    /// <param name="entity">The thing; added to the context when it is not yet.</param>
-    /// <param name="name">Name of the act, e.g. <c>issue</c>.</param>
+    /// <summary>Starts the creation of an entity with its first history entry. <see cref="Commit"/> commits it.</summary>
+    /// <param name="entity">The entity; added to the context if it is not there yet.</param>
+    /// <param name="name">Name of the action, e.g. <c>issue</c>.</param>
     /// <param name="title">Chinese line.</param>
     /// <param name="ct">Cancels.</param>
     public UnitOfWork BeginCreate(T entity, string name, string title, CancellationToken ct)
@@ -136,7 +138,7 @@ public sealed partial class Workflow<T>
         return WorkOn(entity, name, title, ct);
     }
 
-    /// <summary>Starts a change that leaves the state as it is and has its own line in the time line. <see cref="Commit"/> commits it.</summary>
+    /// <summary>Starts a change that leaves the state as it is and has its own history entry. <see cref="Commit"/> commits it.</summary>
     public UnitOfWork BeginChange(T entity, string name, string title, CancellationToken ct) => WorkOn(entity, name, title, ct);
 
     /// <summary>Commits what <see cref="BeginCreate"/> or <see cref="BeginChange"/> started.</summary>
@@ -148,10 +150,10 @@ public sealed partial class Workflow<T>
         await Save(work);
     }
 
-    /// <summary>What the caller may do with the thing now. What he may not do, or the state does not allow, is not offered.</summary>
+    /// <summary>What the caller may do with the entity now. What he may not do, or the state does not allow, is not offered.</summary>
     public Task<IReadOnlyList<NextAction>> NextActions(T entity, CancellationToken ct) => NextActions(entity, null, ct);
 
-    /// <summary>What the caller may do next with a part of the thing.</summary>
+    /// <summary>What the caller may do next with a part of the entity.</summary>
     public async Task<IReadOnlyList<NextAction>> NextActions(T entity, object? part, CancellationToken ct)
     {
         var next = new List<NextAction>();
@@ -185,15 +187,15 @@ public sealed partial class Workflow<T>
         return next;
     }
 
-    /// <summary>Loads the row, then runs and commits an act that a user requested through a hand-written endpoint.</summary>
-    /// <param name="id">Id of the thing; one beyond the caller's area is a 404.</param>
-    /// <param name="request">What is asked; the version counts where it is an <see cref="IRequest"/>.</param>
+    /// <summary>Loads the row, then runs and commits an action that a user requested through a hand-written endpoint.</summary>
+    /// <param name="id">Id of the entity; an entity outside the caller's area gives a 404.</param>
+    /// <param name="request">The request. Its version is checked if it is an <see cref="IRequest"/>.</param>
     /// <param name="ct">Cancels.</param>
     public Task<Outcome<(T Entity, UnitOfWork Work)>> RunForUser<TAction, TRequest>(string id, TRequest request, CancellationToken ct)
         where TAction : EntityAction<T, TRequest>
         where TRequest : notnull => RunForUser<TAction, TRequest>(id, null, request, ct);
 
-    /// <summary>The same on a part of the thing; null where there is no such part, which the act then says.</summary>
+    /// <summary>Runs a user's action on a part of the entity; the part is null where it does not exist, which the action then reports.</summary>
     public async Task<Outcome<(T Entity, UnitOfWork Work)>> RunForUser<TAction, TRequest>(string id, object? part, TRequest request, CancellationToken ct)
         where TAction : EntityAction<T, TRequest>
         where TRequest : notnull => await Find(id, ct) is { } entity ? await RunForUser(stateMachine.FindAction(typeof(TAction), entity), entity, part, request, ct) : Refusal.NotFound;
@@ -215,10 +217,10 @@ public sealed partial class Workflow<T>
         return refused is null ? (entity, work) : refused;
     }
 
-    /// <summary>The papers that an act would issue now. It runs whole, and everything it changed is forgotten: no number is taken.</summary>
-    /// <param name="id">Id of the thing; one beyond the caller's area is a 404.</param>
-    /// <param name="act">Name of the act as <see cref="NextAction"/> has it.</param>
-    /// <param name="body">What would be sent with the act.</param>
+    /// <summary>The papers that an action would issue now. The action runs in full, and all its changes are discarded: no number is used up.</summary>
+    /// <param name="id">Id of the entity; an entity outside the caller's area gives a 404.</param>
+    /// <param name="act">Name of the action, as in <see cref="NextAction"/>.</param>
+    /// <param name="body">The request body that would be sent with the action.</param>
     /// <param name="json">How bodies are read.</param>
     /// <param name="ct">Cancels.</param>
     internal async Task<Outcome<IReadOnlyList<ReadPaper.PaperSheet>>> Preview(
@@ -255,7 +257,7 @@ public sealed partial class Workflow<T>
         }
     }
 
-    /// <summary>Moves a thing as part of another's act; the other's commit writes it.</summary>
+    /// <summary>Runs an action on an entity as part of another entity's action, whose commit writes it.</summary>
     internal async Task<Refusal?> Join<TAction, TRequest>(UnitOfWork with, T entity, TRequest request, object? part = null)
         where TAction : EntityAction<T, TRequest>
     {
@@ -269,7 +271,7 @@ public sealed partial class Workflow<T>
         return null;
     }
 
-    /// <summary>Writes the line of a change that <see cref="BeginChange"/> started, as part of another's act.</summary>
+    /// <summary>Writes the history entry of a change that <see cref="BeginChange"/> started, as part of another entity's action.</summary>
     internal void AddChange(UnitOfWork with, T entity, UnitOfWork work)
     {
         Note(entity, work, stateMachine.StateOf(entity), stateMachine.StateOf(entity));
@@ -277,7 +279,7 @@ public sealed partial class Workflow<T>
         with.Audit.Merge(work.Audit);
     }
 
-    /// <summary>The desk of another kind on this one's context.</summary>
+    /// <summary>The workflow of another entity type on this workflow's database context.</summary>
     internal Workflow<TOther> For<TOther>(StateMachine<TOther> other)
         where TOther : class, IStateful => new(db, other, services, auditTrail, live);
 
@@ -285,9 +287,9 @@ public sealed partial class Workflow<T>
 
     /// <summary>Creates an entity within a commit that other code makes outside any act, such as a job that finds several at once.</summary>
     /// <param name="entity">In its first state; added to the context when it is not yet.</param>
-    /// <param name="name">Name of the act it begins by.</param>
+    /// <param name="name">Name of the action that creates the entity.</param>
     /// <param name="title">Chinese line.</param>
-    /// <param name="detail">What else its evidence entry is to keep.</param>
+    /// <param name="detail">Further data to store in its evidence entry.</param>
     /// <param name="reason">Why.</param>
     /// <returns>Topics of live signals to raise after the commit.</returns>
     public IReadOnlySet<string> AddNew(T entity, string name, string title, object? detail = null, string? reason = null)
@@ -372,7 +374,7 @@ public sealed partial class Workflow<T>
     private UnitOfWork WorkOn(T entity, string name, string title, CancellationToken ct, object? part = null) =>
         new(db, services, entity, new AuditRecord($"{stateMachine.AuditPrefix}.{name}", stateMachine.Type, entity.Id, title), ct) { Topics = { stateMachine.Topic }, Part = part };
 
-    /// <summary>The things of the caller's area, to be read.</summary>
+    /// <summary>The entities in the caller's area, read-only.</summary>
     internal IQueryable<T> All => db.Set<T>().AsNoTracking();
 
     internal async Task<IReadOnlyList<PaperLink>> Papers(T entity, CancellationToken ct) =>
@@ -381,12 +383,12 @@ public sealed partial class Workflow<T>
     internal async Task<List<StepView>> ReadHistory(T entity, CancellationToken ct)
     {
         var steps = await db.KnownSteps().Of([entity.Id, .. (entity as IAccompanied)?.Companions() ?? []]).ToListAsync(ct);
-        // An act that moves both at once is told once.
+        // An action that changes both the entity and a companion is listed once.
         var own = steps.Where(step => step.ObjectId == entity.Id).Select(step => step.Title).ToHashSet();
         return steps.FindAll(step => step.ObjectId == entity.Id || !own.Contains(step.Title));
     }
 
-    // One of his posts may know of a planned visit of which another does not.
+    // Searches in all of the caller's posts, because one post may know of a planned visit that another does not.
     private async Task<T?> Find(string id, CancellationToken ct)
     {
         var post = db.Caller;

@@ -4,10 +4,10 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>What a commit writes beside the things that moved: the evidence of each step, and whose turn it is then.</summary>
+/// <summary>What a commit writes along with the changed entities: the evidence of each history entry, and the resulting inbox entries.</summary>
 internal static class WorkflowRecords
 {
-    /// <summary>The living things that the commit touches.</summary>
+    /// <summary>The entities with a state machine that the commit touches.</summary>
     /// <exception cref="InvalidOperationException">One of them begins or changes its state without a declared step.</exception>
     public static IReadOnlyList<IStateful> Moved(ChangeTracker changes, IReadOnlyList<Step> steps)
     {
@@ -28,12 +28,12 @@ internal static class WorkflowRecords
         return moved;
     }
 
-    /// <summary>The line as the log keeps it.</summary>
-    /// <param name="step">The line.</param>
-    /// <param name="late">It is entered long after the act.</param>
+    /// <summary>The history entry as the evidence log stores it.</summary>
+    /// <param name="step">The history entry.</param>
+    /// <param name="late">The evidence is entered long after the action.</param>
     public static EvidenceItem EvidenceOf(Step step, bool late = false) => EvidenceItem.Of(EntryTypes.CaseStep, RecordOf(step, late));
 
-    /// <summary>What of the line is digested.</summary>
+    /// <summary>The part of a history entry that is digested.</summary>
     public static object RecordOf(Step step, bool late = false) =>
         new StepRecord(
             step.Id,
@@ -67,7 +67,7 @@ internal static class WorkflowRecords
         var withdrawn = db.ChangeTracker.Entries<Withdrawal>().Select(mark => mark.Entity.Id).ToHashSet();
         foreach (var row in entities.Where(entity => db.Entry(entity).State != EntityState.Deleted).SelectMany(entity => TurnRow.Of(entity, now)))
         {
-            // What is withdrawn waits for nobody, and stands in the file of no enterprise.
+            // A withdrawn entity waits for nobody, and appears in no enterprise's file.
             if (withdrawn.Contains(row.ObjectId))
             {
                 if (row.Ordinal != 0)

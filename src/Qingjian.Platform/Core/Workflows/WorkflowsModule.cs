@@ -10,12 +10,12 @@ using Qingjian.Platform.Messaging.Live;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>A module's doors to its lives.</summary>
+/// <summary>Registers a module's state machines and maps their endpoints.</summary>
 public static class WorkflowsModule
 {
-    /// <summary>Registers a life with its acts and its desk.</summary>
-    /// <typeparam name="TDb">Context that maps the thing.</typeparam>
-    /// <typeparam name="T">The thing.</typeparam>
+    /// <summary>Registers a state machine with its actions and its workflow.</summary>
+    /// <typeparam name="TDb">Context that maps the entity.</typeparam>
+    /// <typeparam name="T">The entity type.</typeparam>
     public static IServiceCollection AddWorkflow<TDb, T>(this IServiceCollection services, StateMachine<T> stateMachine)
         where TDb : ModuleDb
         where T : class, IStateful
@@ -42,10 +42,10 @@ public static class WorkflowsModule
         ));
     }
 
-    /// <summary>Maps every act for people as <c>POST /{id}/name</c>, each with its duty.</summary>
-    /// <param name="group">Address of the things.</param>
-    /// <param name="stateMachine">Their life.</param>
-    /// <param name="answer">What each act answers.</param>
+    /// <summary>Maps every user action as <c>POST /{id}/name</c>, each with its permission.</summary>
+    /// <param name="group">Route group of the entities.</param>
+    /// <param name="stateMachine">The entities' state machine.</param>
+    /// <param name="answer">Builds the response of each action.</param>
     public static void MapWorkflow<T, TAnswer>(this RouteGroupBuilder group, StateMachine<T> stateMachine, Func<T, UnitOfWork, Task<TAnswer>> answer)
         where T : class, IStateful
     {
@@ -54,10 +54,10 @@ public static class WorkflowsModule
             row.Map(group, row.Permission, answer);
     }
 
-    /// <summary>Maps <c>POST /{id}/preview/{act}</c>: the papers that an act would issue with this body. It changes nothing.</summary>
-    /// <param name="group">Address of the things.</param>
-    /// <param name="stateMachine">Their life.</param>
-    /// <param name="reads">Duty of whoever may look at the thing; the act's own duty is asked besides.</param>
+    /// <summary>Maps <c>POST /{id}/preview/{act}</c>: the papers that an action would issue with this body. It changes nothing.</summary>
+    /// <param name="group">Route group of the entities.</param>
+    /// <param name="stateMachine">The entities' state machine.</param>
+    /// <param name="reads">Permission needed to view the entity; the action's own permission is checked as well.</param>
     public static void MapPreview<T>(this RouteGroupBuilder group, StateMachine<T> stateMachine, Permission reads)
         where T : class, IStateful =>
         group
@@ -67,14 +67,15 @@ public static class WorkflowsModule
             .Requires(reads)
             .WithSummary($"{stateMachine.Label}：预览一个步骤将出具的文书");
 
-    /// <summary>Maps all a plain thing needs: its list, its export, the page of one thing, and every act for people, which answers nothing.</summary>
+    /// <summary>Maps all that a simple entity type needs: its list, its export, the page of one entity, and every user action, with an empty
+    /// response.</summary>
     public static void MapWorkflow<T, TState, TRow>(this RouteGroupBuilder group, StateMachine<T, TState> stateMachine, ListDefinition<T, TRow> definition)
         where T : class, IStateful<TState>
         where TState : struct, Enum
     {
         ArgumentNullException.ThrowIfNull(definition);
         group.MapList(stateMachine, definition);
-        // Compiled when the first is opened: the start would pay for every kind.
+        // The view is compiled when the first entity is opened. Otherwise start-up would pay for every entity type.
         var view = new Lazy<Func<T, TRow>>(definition.View.Compile);
         group.MapDetails(definition.Reads, (T entity) => view.Value(entity), entity => definition.Runs(view.Value(entity)));
         group.MapWorkflow(stateMachine);
@@ -96,14 +97,14 @@ public static class WorkflowsModule
     }
 
     /// <summary>Maps <c>GET /{id}</c>, which answers a <see cref="EntityDetails{TRow}"/>.</summary>
-    /// <param name="group">Address of the things.</param>
-    /// <param name="reads">Duty of whoever may look.</param>
-    /// <param name="view">What the page shows of the thing.</param>
-    /// <param name="runs">Whether its deadline is running, where its list says so. Without it the steps that wait tell.</param>
+    /// <param name="group">Route group of the entities.</param>
+    /// <param name="reads">Permission needed to view the list.</param>
+    /// <param name="view">What the page shows of the entity.</param>
+    /// <param name="runs">Whether the entity's deadline is running, according to its list. Without it the waiting steps decide.</param>
     public static void MapDetails<T, TRow>(this RouteGroupBuilder group, Permission reads, Func<T, TRow> view, Func<T, bool?>? runs = null)
         where T : class, IStateful => EntityDetails<TRow>.Map(group, reads, view, runs);
 
-    /// <summary>Maps the acts that a further duty may do too, at an address of its own: the party on its own cases.</summary>
+    /// <summary>Maps the actions that a further permission also allows, on a route of their own: e.g. for the party on its own cases.</summary>
     public static void MapWorkflow<T, TAnswer>(this RouteGroupBuilder group, StateMachine<T> stateMachine, Permission also, Func<T, UnitOfWork, Task<TAnswer>> answer)
         where T : class, IStateful
     {
@@ -112,7 +113,7 @@ public static class WorkflowsModule
             row.Map(group, also, answer);
     }
 
-    /// <summary>The same for acts that answer nothing.</summary>
+    /// <summary>Maps every user action with an empty response.</summary>
     public static void MapWorkflow<T>(this RouteGroupBuilder group, StateMachine<T> stateMachine)
         where T : class, IStateful
     {

@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Core.Workflows;
 
-/// <summary>Turns of one kind of thing, for those stored without.</summary>
+/// <summary>Writes the inbox entries for entities of one type that were stored without any.</summary>
 internal sealed record InboxEntriesOf(Func<IServiceProvider, CancellationToken, Task> Write);
 
 /// <summary>Writes the inbox items that are missing. Where none is, it costs one look at an index for each kind of entity.</summary>
@@ -18,7 +18,7 @@ internal sealed class WriteMissingTurns(IEnumerable<InboxEntriesOf> kinds, IServ
         return true;
     }
 
-    /// <summary>Writes the turns of things that have none, and the headline into turns that were stored without.</summary>
+    /// <summary>Writes the inbox entries of entities that have none, and adds the headline to inbox entries that were stored without it.</summary>
     public static async Task Turns<T>(ModuleDb db, CancellationToken ct)
         where T : class, IStateful
     {
@@ -66,7 +66,7 @@ internal sealed class WriteMissingTurns(IEnumerable<InboxEntriesOf> kinds, IServ
         }
     }
 
-    // Asked in plain words: to translate the question for each kind of thing would take seconds.
+    // Plain SQL: translating the query for each entity type would take seconds.
     private static async Task<bool> SomeEntity<T>(ModuleDb db, string condition, CancellationToken ct)
     {
         var table = db.Model.FindEntityType(typeof(T))!.GetTableName();

@@ -1,11 +1,11 @@
 namespace Qingjian.Platform.Documents.Masking;
 
-/// <summary>Homes, which are never published, and places below the township: those of violations and firms are told down to township and plant
-/// (ruling U14).</summary>
+/// <summary>Finds home addresses, which are never published, and places below the township: places of violations and firms are published only down to township
+/// and plant (ruling U14).</summary>
 internal static partial class Addresses
 {
     /// <summary>Homes first; some may overlap.</summary>
-    /// <param name="text">In one writing: <see cref="PlainText.Text"/>.</param>
+    /// <param name="text">Normalised: <see cref="PlainText.Text"/>.</param>
     public static IEnumerable<Piece> Find(string text)
     {
         foreach (Match found in Home().Matches(text).Concat(LivesAt().Matches(text)))
@@ -16,7 +16,7 @@ internal static partial class Addresses
 
     private const string House = @"(?:院|楼)?(?:\d+(?:号楼|[号栋幢座楼]))*(?:\d+单元)?(?:\d+[室户号])?";
 
-    // 1号锅炉 is no house.
+    // 1号锅炉 is a device, not a house number.
     private const string NoDevice = "(?! ?(?:锅炉|[炉窑线机泵池罐塔井仓库坑渠桥]|排[气放口]|车间|厂房|煤|矿|取样|点位|监测|风|堆|公告|文|令|决定|通知))";
 
     [GeneratedRegex(
@@ -25,7 +25,7 @@ internal static partial class Addresses
     )]
     private static partial Regex Home();
 
-    // Whoever lives there: 李小明住该村三组12号. What only sounds alike is no home: 挡住3号排气筒.
+    // Matches where anybody is said to live, as in 李小明住该村三组12号. Phrases that only look similar, such as 挡住3号排气筒, are not homes.
     [GeneratedRegex(
         "(?<=[\u4e00-\u9fa5](?<![记抓挡盖堵制关停封稳护遮围拦扣按压卡罩捂截锁粘包绑接顶撑])住(?:在|于)?)(?![宅院宿户建房址地所])"
             + @"[^,。;、)的 ]{0,30}?(?:[一二三四五六七八九十\d]+[组栋幢室户楼单]|\d+号"

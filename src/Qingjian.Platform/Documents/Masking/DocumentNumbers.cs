@@ -1,6 +1,7 @@
 namespace Qingjian.Platform.Documents.Masking;
 
-/// <summary>文号 and 案号 in a <see cref="PlainText"/>. The short name of an office looks like that of a person, but nothing in a number is personal.</summary>
+/// <summary>Finds 文号 and 案号 in a <see cref="PlainText"/>. The short name of an office looks like a person's name, but nothing in a number is
+/// personal.</summary>
 internal static partial class DocumentNumbers
 {
     private const string Han = @"\p{IsCJKUnifiedIdeographs}";
@@ -18,6 +19,6 @@ internal static partial class DocumentNumbers
     [GeneratedRegex($"{Place}(?:环{Han}{{0,3}}?{Word}{{0,16}}|{Word}{{1,16}}){Year}{Serial}|{Year}{Han}[0-9]{{0,4}}[行民刑执赔]{Han}{{0,2}}{Serial}|{Article}")]
     private static partial Regex Number { get; }
 
-    /// <summary>Where each stands: its first sign, and the place after its last.</summary>
+    /// <summary>The position of each number: its first character, and the index after its last.</summary>
     public static List<(int Start, int End)> Find(string text) => [.. Number.Matches(text).Select(found => (found.Index, found.Index + found.Length))];
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Platform.Documents.Masking;
 
-/// <summary>Leaves out the clauses that describe an informant, before a text leaves the bureau. His job or his neighbours tell who he is as well as his
-/// name does.</summary>
+/// <summary>Leaves out the clauses that describe an informant, before a text leaves the bureau. His job or his neighbours identify him as surely as his name
+/// does.</summary>
 public static partial class InformantClauses
 {
     private const string Omitted = "（略）";
@@ -9,10 +9,10 @@ public static partial class InformantClauses
     /// <summary>Whether a complaint or a hotline's order asks for secrecy or a reward, or fears revenge.</summary>
     public static bool AsksSecrecyOrReward(string text) => Secrecy().IsMatch(NoSecrecy().Replace(PlainText.Of(text).Text, ""));
 
-    /// <summary>There are too many ways to describe oneself to list them. So a clause stays only if it names a nuisance or a place, and nothing of its
-    /// writer. Of any other clause only an accusation at its beginning and the words for nuisances and counties stay.</summary>
+    /// <summary>There are too many ways to describe oneself to list them. So a clause stays only if it names a nuisance or a place, and says nothing about its
+    /// writer. Of any other clause, only an accusation at its beginning and the words for nuisances and counties stay.</summary>
     /// <param name="text">After <see cref="InformantMask.Hide"/>.</param>
-    /// <param name="names">Those of them that are counties stay.</param>
+    /// <param name="names">Place names; those that are counties stay in the text.</param>
     public static string OfComplaint(string text, IReadOnlyCollection<string> names)
     {
         var (kept, ofHimself, introduced) = (new StringBuilder(), false, false);
@@ -29,7 +29,7 @@ public static partial class InformantClauses
                 kept.Append(clause);
             else
             {
-                // 砖厂的噪声吵得我睡不着 names the firm before it comes to him.
+                // 砖厂的噪声吵得我睡不着 names the firm before it mentions the writer.
                 if (Himself().Match(plain) is { Success: true } him && !Described().IsMatch(plain))
                     kept.Append(Accuses().Match(plain[..him.Index]).Value);
                 var counties = names.Where(name => name is [.., '区' or '县' or '市' or '旗'] && plain.Contains(name, StringComparison.Ordinal));
@@ -41,7 +41,8 @@ public static partial class InformantClauses
         return Repeated().Replace(kept.ToString(), Omitted);
     }
 
-    /// <summary>A record or a question without the sentences that say who has complained. Only a clause that asks something stays of them.</summary>
+    /// <summary>Removes from a record or a question the sentences that say who has complained. Of such a sentence, only a clause that asks something
+    /// stays.</summary>
     internal static string OfRecord(string text)
     {
         return Sentence().Replace(text, sentence => Tells(sentence.Value) ? Clause().Replace(sentence.Value, Asked) : sentence.Value);
@@ -98,7 +99,7 @@ public static partial class InformantClauses
     [GeneratedRegex(@"^[^在给帮替开]+(?:公司|[厂矿])\W*$")]
     private static partial Regex Firm();
 
-    // It has a firm as a subject of its own.
+    // A clause that has a firm as its own subject.
     [GeneratedRegex($"^[^在给帮替被是]{{0,30}}(?:{Business}).{{0,40}}(?:{Nuisances})")]
     private static partial Regex Accuses();
 

@@ -13,7 +13,7 @@ public sealed partial class InformantMask
         UniqueDoor = 5,
         MaxKnown = 60;
 
-    // Patterns for what is known of him.
+    // Regex patterns for what is known about the informant.
     private readonly HashSet<string> known = [];
 
     // The digits of the telephones of the firm that is complained of.
@@ -24,13 +24,13 @@ public sealed partial class InformantMask
     /// <summary>For an informant of whom nothing else is known.</summary>
     public static InformantMask Plain { get; } = new();
 
-    /// <summary>Learns who he is.</summary>
-    /// <param name="name">As he gave it; may be empty.</param>
-    /// <param name="phone">The same.</param>
+    /// <summary>Creates a mask from an informant's name, telephone and texts.</summary>
+    /// <param name="name">As the informant gave it; may be empty.</param>
+    /// <param name="phone">As the informant gave it; may be empty.</param>
     /// <param name="texts">What he wrote or said.</param>
     public static InformantMask Of(string name, string phone, params IEnumerable<string> texts) => Sparing([], name, phone, texts);
 
-    /// <summary>The same where the telephones of the firm that is complained of are known. They stay, unless he gives one as his own.</summary>
+    /// <summary>Creates a mask that leaves the telephones of the firm that is complained of visible, unless the informant gives one as his own.</summary>
     public static InformantMask Sparing(IEnumerable<string> firmPhones, string name, string phone, params IEnumerable<string> texts)
     {
         var mask = new InformantMask();
@@ -45,10 +45,10 @@ public sealed partial class InformantMask
         return mask;
     }
 
-    /// <summary>Whether a text tells of somebody who complains, so that its numbers are his.</summary>
+    /// <summary>Whether a text mentions somebody who complains, so that the numbers in it are that person's.</summary>
     public static bool IsNeededFor(string text) => InformantTraces.SpeaksOfOne(text);
 
-    /// <summary>The text without him.</summary>
+    /// <summary>The text with the informant hidden.</summary>
     /// <param name="text">As it was typed.</param>
     /// <param name="officePhones">Landlines other than his own stay: a reply tells him whom to call.</param>
     public string Hide(string text, bool officePhones = false) => Without(text, Find(text, officePhones, onlyKnown: false), keepLength: false);
@@ -56,7 +56,7 @@ public sealed partial class InformantMask
     /// <summary>What <see cref="Hide"/> would take out of a text that stays stored as it is.</summary>
     /// <param name="text">As it is stored.</param>
     /// <param name="officePhones">As in <see cref="Hide"/>.</param>
-    /// <param name="onlyKnown">Only what was learnt of him, not whatever looks like somebody's number or home.</param>
+    /// <param name="onlyKnown">Only what was learnt about this informant, not everything that looks like somebody's number or home.</param>
     public List<Quote> QuotesIn(string text, bool officePhones = false, bool onlyKnown = false)
     {
         // A copy may lack the full stop.
@@ -143,9 +143,9 @@ public sealed partial class InformantMask
         if (name.Length < 2 || Nobody().IsMatch(name))
             return;
         var (whole, surname) = (Regex.Escape(name), Regex.Escape(name[..1]));
-        // Also as he is addressed, and the flat that is called his.
+        // Also matches his surname with 先生 or 女士, and a flat that is described as his home.
         var flat = @"\d{1,4}(?:号楼|[栋幢]|单元)[\d单元室]{0,10}";
-        // 高山村 is not 高山; a longer name begins no place by chance.
+        // The village 高山村 is not the person 高山. A longer name does not begin a place name by chance.
         var noPlace = name.Length == 2 ? "(?![镇乡县沟]|村(?![民里])|路(?![过上边])|街(?![上坊])|河(?![边里水]))" : "";
         known.Add($@"(?<![A-Za-z]){whole}{noPlace}(?![A-Za-z])|{surname}(?:先生|女士)|{flat}(?=\(?{whole}家)");
     }
@@ -158,12 +158,12 @@ public sealed partial class InformantMask
         for (var from = Math.Max(0, digits.Count - LongestPhone); from <= digits.Count - LocalDigits; from++)
         {
             var number = string.Join(gap, digits[from..]);
-            // So long a number is his also where other digits touch it.
+            // A number of this length is his even where other digits adjoin it.
             known.Add(digits.Count - from >= MobileDigits ? number : $@"(?<!\d){number}(?!\d)");
         }
     }
 
-    // Elsewhere only the door goes: his estate or village is often the place that he complains of.
+    // In other texts only the door number is hidden, because his estate or village is often the place that he complains of.
     private void LearnHome(string home)
     {
         if (InformantTraces.DoorOf(home) is not { Length: > 0 } door)
@@ -172,7 +172,7 @@ public sealed partial class InformantMask
         known.Add($@"{before}{Regex.Escape(door.TrimEnd('室'))}室?(?!\d)");
     }
 
-    // The last such word of the sentence says whose number follows.
+    // The last such word before a number in its sentence says whose number it is.
     [GeneratedRegex(
         "(?:(?<own>我|本人|回电|回访|(?<!被)(?:来电|举报|投诉|反映|信访|诉求)人)|(?:举报|投诉|反映)(?!人)|被(?:举报|投诉|反映)人|该[厂公企店单]|厂方|对方|老板|负责人|。|^)",
         RegexOptions.RightToLeft

@@ -11,10 +11,10 @@ internal static partial class InformantTraces
 
     private static readonly string[] Personal = ["手机号", Landline, "身份证件号", "证件号码", "电子邮箱", "网络账号", "银行账号", "出生日期"];
 
-    /// <summary>Some may overlap.</summary>
+    /// <summary>Finds the pieces that identify the informant. Some may overlap.</summary>
     public static List<Piece> Find(PlainText plain)
     {
-        // A hotline writes its labels as 【姓名】. One sign stands for one, so every place stays.
+        // A hotline writes its labels as 【姓名】. Each character is replaced by exactly one, so all positions stay the same.
         var text = BracketedLabel().Replace(plain.Text, ";$1:");
         List<Piece> found =
         [
@@ -31,10 +31,10 @@ internal static partial class InformantTraces
         return found;
     }
 
-    /// <summary>Whether a text tells of somebody who complains.</summary>
+    /// <summary>Whether a text mentions somebody who complains.</summary>
     public static bool SpeaksOfOne(string text) => Complains().IsMatch(text);
 
-    /// <summary>The part of a home from the first number of a house on; empty where it has none.</summary>
+    /// <summary>The part of a home address from the first house number on; empty if it has none.</summary>
     public static string DoorOf(string home) => DoorPart().Match(home).Value;
 
     private static IEnumerable<Piece> Pieces(Regex pattern, string text, string kind) =>
@@ -53,17 +53,17 @@ internal static partial class InformantTraces
                     Kind = Name,
                 };
         }
-        // Behind such a label stands a name, however unusual it is.
+        // Whatever follows such a label is a name, however unusual it is.
         foreach (Match found in Labelled().Matches(text))
             if (IsName(found.Value, found.Groups["told"].Success))
                 yield return new(found.Index, found.Index + found.Length, Name);
-        // So does one before 反映 or a telephone, also where its given name is an ordinary word.
+        // The words before 反映 or a telephone are a name too, even if the given name is an ordinary word.
         foreach (Match found in Speaker().Matches(text))
             if (MayBeName(found.Value) && !Accused().IsMatch(text[Math.Max(0, found.Index - 12)..found.Index]))
                 yield return new(found.Index, found.Index + found.Length, Name);
     }
 
-    // The list of words holds well-known names too.
+    // The word list also contains well-known names, so a rare word may still be a name.
     private const double RareWord = 13;
 
     private static bool MayBeName(string words) =>
@@ -98,11 +98,11 @@ internal static partial class InformantTraces
     [GeneratedRegex("【([\u4e00-\u9fff]{0,4}(?:人|姓名|电话|手机|方式|号码?|[地住]址|地点|内容|时间|[问标主]题|诉求|描述|类型|事项))】")]
     private static partial Regex BracketedLabel();
 
-    // The last line of a letter, but for its date. Behind a colon it answers a label instead.
+    // The last line of a letter, apart from its date. After a colon such a line is the value of a label instead.
     [GeneratedRegex(@"(?<=[^:\s]\s{0,4}\n\s{0,80})[\u4e00-\u9fff]{2,3}(?=\s{0,80}(?:\d{4}[年./-][\d月日./-]{1,6}\s{0,80})?$)")]
     private static partial Regex Signature();
 
-    // Whatever stands around it.
+    // Matches a mobile number in any context.
     [GeneratedRegex(@"(?<!\d)1[3-9]\d{9}(?!\d)")]
     private static partial Regex Mobile();
 
@@ -187,7 +187,7 @@ internal static partial class InformantTraces
     )]
     private static partial Regex Homes();
 
-    // 住隔壁3栋502 tells the home by the place that is complained of. That place stays, and the door goes.
+    // 住隔壁3栋502 locates the home by the place that is complained of. That place stays, and the door number is hidden.
     [GeneratedRegex(
         @"(?=[\d一二三四五六七八九十A-Z])"
             + "(?<=(?:(?<![多几两各这那每一商厂农人])家住|住址|我家(?:就?在|位于|是)"
@@ -197,7 +197,7 @@ internal static partial class InformantTraces
     )]
     private static partial Regex DoorNearby();
 
-    // Whoever tells the place by a flat beside it lives in that flat.
+    // A writer who locates the place by a flat beside it lives in that flat.
     [GeneratedRegex(
         @"(?<!\d)(?:\d+(?:号楼|[栋幢])(?:\d+单元)?|\d+单元)\d{3,4}[室户]?(?=\)?的?(?:楼下|楼上|对面|隔壁|窗外|窗户|阳台|住户反映|业主反映)|\((?:我家|本人家|自家)\))"
             + @"|(?<![\d一二三四五六七八九十])(?:[\d一二三四五六七八九十]{1,4}(?:号楼|[栋幢组室]|单元))+\d{0,4}室?(?=的?(?:住户|业主|村民|居民|租户)[^,。;]{2,3}(?:反映|举报|投诉|来电|来信|来访|致电))"

@@ -3,7 +3,7 @@ namespace Qingjian.Platform.Documents.Masking;
 /// <summary>Names in Latin letters: 拼音 in either order, and common English first names with what follows.</summary>
 internal static partial class LatinNames
 {
-    /// <param name="text">In one writing: <see cref="PlainText.Text"/>.</param>
+    /// <param name="text">Normalised: <see cref="PlainText.Text"/>.</param>
     public static IEnumerable<Piece> Find(string text) =>
         Pinyin()
             .Matches(text)

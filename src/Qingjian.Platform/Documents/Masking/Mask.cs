@@ -8,7 +8,7 @@ public sealed record MaskRules(IReadOnlyCollection<string> Keep, IReadOnlyCollec
     /// <summary>What persons decided of doubtful pieces.</summary>
     public IReadOnlyCollection<Decided> Decided { get; init; } = [];
 
-    /// <summary>Names and numbers that would tell which organisation is meant; hidden wherever they stand.</summary>
+    /// <summary>Names and numbers that would reveal which organisation is meant; hidden wherever they occur.</summary>
     public IReadOnlyCollection<string> Unnamed { get; init; } = [];
 }
 
@@ -20,7 +20,7 @@ public sealed record Decided(string Words, bool Hidden);
 /// <summary>One piece that was hidden or is doubtful, for the side-by-side view.</summary>
 /// <param name="Start">Position in the text before.</param>
 /// <param name="Length">Characters it takes there.</param>
-/// <param name="By">What stands there now: the same words where a doubtful piece stays.</param>
+/// <param name="By">The replacement text; the original words if a doubtful piece stays.</param>
 /// <param name="Kind">身份证件号, 手机号, 银行账号, 车牌号, 详细地址, 姓名 …</param>
 /// <param name="Doubt">Why it may be harmless, for the person who decides; null when it is certain.</param>
 /// <param name="MayStay">Whether a person may decide that it stays.</param>
@@ -30,11 +30,9 @@ public sealed record MaskHit(int Start, int Length, string By, string Kind, stri
 /// <summary>A masked text with what was hidden in it.</summary>
 public sealed record Masked(string Before, string After, IReadOnlyList<MaskHit> Hits);
 
-/// <summary>
-/// Hides personal data before publication (办法30 arts 63-64; fully, not partly), in whatever writing: numbers, accounts, birth dates, homes, places below the
-/// township (ruling U14), and names outside the allow list. Organisations, their codes and the representative stay. What may be something else is
-/// marked as doubtful.
-/// </summary>
+/// <summary>Hides personal data before publication (办法30 arts 63-64; fully, not partly), however they are written: numbers, accounts, birth dates, homes,
+/// places below the township (ruling U14), and names outside the allow list. Organisations, their codes and the representative stay. A piece that may be
+/// something else is marked as doubtful.</summary>
 public static class Mask
 {
     /// <summary>Masks one text. Never refuses one.</summary>
@@ -85,7 +83,7 @@ public static class Mask
         }
     }
 
-    // The surest first: where two overlap, the first one holds.
+    // The most certain pieces come first: where two overlap, the first one wins.
     private static IEnumerable<Piece> Pieces(PlainText plain, MaskRules rules)
     {
         var numbers = DocumentNumbers.Find(plain.Text);
@@ -95,7 +93,7 @@ public static class Mask
             .Concat(Personal(plain, rules).SelectMany(piece => Outside(piece, numbers)));
     }
 
-    // What only runs into a document number, or out of it, is hidden up to there; a few signs are part of the office's name.
+    // A piece that overlaps a document number is hidden only outside that number. A few characters before the number count as part of the office's name.
     private static IEnumerable<Piece> Outside(Piece piece, List<(int Start, int End)> numbers)
     {
         const int longestPrefix = 3;

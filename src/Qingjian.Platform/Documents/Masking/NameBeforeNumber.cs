@@ -9,17 +9,17 @@ internal static class NameBeforeNumber
     // Surnames that are words of the sentence here: 经郑港环罚, 向周口市环.
     private const string Words = "经由向以据到达收送于按依和见在";
 
-    /// <param name="text">In one writing.</param>
+    /// <param name="text">The normalised text.</param>
     /// <param name="numbers">As <see cref="DocumentNumbers"/> finds them.</param>
-    /// <param name="known">People whom the file knows, in the same writing.</param>
+    /// <param name="known">Names of people whom the file knows, normalised in the same way.</param>
     public static IEnumerable<Piece> Find(string text, List<(int Start, int End)> numbers, List<string> known) =>
         numbers.SelectMany(number => Before(text, number.Start, known).Take(1));
 
     private static IEnumerable<Piece> Before(string text, int start, List<string> known)
     {
-        // A place of two characters may be one of a single character, behind the end of a name.
+        // What looks like a two-character place may be a one-character place after the last character of a name.
         int[] ends = start + 2 < text.Length && "市县区州旗".Contains(text[start + 2], StringComparison.Ordinal) ? [start + 1, start] : [start];
-        // One of two characters without 市 or 县 (郑港环) begins a sign earlier than the number is found.
+        // A two-character place without 市 or 县 (郑港环) begins one character before the number that was found.
         foreach (var end in ends.Append(Math.Max(0, start - 1)))
         foreach (var name in known.Where(name => name.Length > 1 && text[..end].EndsWith(name, StringComparison.Ordinal)))
             yield return new(end - name.Length, end, "姓名");

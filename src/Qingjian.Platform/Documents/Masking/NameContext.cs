@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Documents.Masking;
 
-/// <summary>How much the words around a piece of text speak for a name, in nats: 证人…说 very much, …镇 against it.</summary>
+/// <summary>Scores how strongly the words around a piece of text suggest a name, in nats: 证人…说 is strongly for it, …镇 against it.</summary>
 internal sealed partial class NameContext(string text)
 {
     private readonly Dictionary<(int, int), double> _said = [];
@@ -12,7 +12,7 @@ internal sealed partial class NameContext(string text)
         var before = Before(text[Math.Max(0, start - 30)..start]);
         var after = After(text[end..Math.Min(text.Length, end + 24)]);
         var sum = before + after;
-        // 谢家沟 is a place, and what an office before and a deed behind agree on is a person.
+        // 谢家沟 is a place. A piece with a job title before it and an action after it is a person.
         if (end - start > 2 && text[start + 1] == '家' && PlaceEnd().IsMatch(text.AsSpan(end - 1, 1)))
             sum -= 6;
         if (before >= 4 && after >= 1)
@@ -20,11 +20,12 @@ internal sealed partial class NameContext(string text)
         return _said[(start, end)] = sum;
     }
 
-    /// <summary>Whether the text goes on there with what a person does, or with the next of a list.</summary>
+    /// <summary>Whether the text continues there with a person's action, or with the next item of a list.</summary>
     public bool ActsAt(int at) =>
         text.AsSpan(at, Math.Min(24, text.Length - at)) is var rest && (Deed().IsMatch(rest) || rest is ['、', ..] or ['出', '具', ..]);
 
-    /// <summary>Whether the piece may be a thing of the people before it, as in 员工班车: no label asks for a name, and no deed or particulars follow.</summary>
+    /// <summary>Whether the piece may be something that belongs to the people named before it, as in 员工班车: no label asks for a name, and no action or personal
+    /// detail follows.</summary>
     public bool MayBeOwned(int start, int end) =>
         text[Math.Max(0, start - 30)..start] is var before
         && Owners().IsMatch(before)
@@ -53,7 +54,7 @@ internal sealed partial class NameContext(string text)
 
     private static bool IsChinese(char sign) => sign is >= '\u4e00' and <= '\u9fff';
 
-    // Behind a label or an office, also further down a list: 在场人：陶然，贝小宁，….
+    // Matches directly after a label or a job title, and further down a list: 在场人：陶然，贝小宁，….
     private const string List = @"(?:[\u4e00-\u9fff·]{2,4}(?:\([^()]{0,10}\))?[、,，和与及])*$";
 
     [GeneratedRegex(

@@ -1,16 +1,13 @@
 namespace Qingjian.Platform.Documents.Masking;
 
-/// <summary>
-/// Finds the names of people in Chinese text, without an office or a label before them. Each stretch of text is cut into the words, names and forms
-/// of address that
-/// together are the likeliest; how much less likely the best reading without a name is says how sure the name is.
-/// </summary>
+/// <summary>Finds the names of people in Chinese text, even without a job title or a label before them. Each stretch of text is segmented into the likeliest
+/// sequence of words, names and forms of address. A name is the more certain, the less likely the best segmentation without it is.</summary>
 internal sealed class PersonNames
 {
     // How rare a name is among words, in nats, before anything is known of it.
     private const double Rarity = -1.5;
 
-    // By how much the reading with a name has to be the likelier one.
+    // The margin by which the segmentation with a name must be likelier than the one without it.
     private const double Certain = 6;
     private const double Likely = 3;
     private const double Possible = 1.5;
@@ -38,7 +35,7 @@ internal sealed class PersonNames
     private PersonNames(string text, IEnumerable<string> known)
     {
         (_text, _context) = (text, new(text));
-        // 阿依古丽 alone is 阿依古丽·买买提 all the same.
+        // 阿依古丽 on its own still refers to 阿依古丽·买买提.
         _known = [.. known.SelectMany(name => name.Split('·').Where(part => part.Length > 2).Append(name)).Where(name => name.Length > 1).Distinct()];
     }
 
@@ -53,8 +50,8 @@ internal sealed class PersonNames
     private readonly record struct Cut(int Start, int End, Token Token);
 
     /// <summary>Names and forms of address (王师傅, 老李), in order.</summary>
-    /// <param name="text">In one writing: <see cref="PlainText.Text"/>.</param>
-    /// <param name="known">People the case file knows, in the same writing.</param>
+    /// <param name="text">Normalised: <see cref="PlainText.Text"/>.</param>
+    /// <param name="known">Names of people whom the case file knows, normalised in the same way.</param>
     public static IEnumerable<Piece> Find(string text, IEnumerable<string> known) => new PersonNames(text, known).Find();
 
     private IEnumerable<Piece> Find()
@@ -74,7 +71,7 @@ internal sealed class PersonNames
         }
     }
 
-    // 村民杨树枯死 tells of trees, and 村民杨树反映 of a man. The first is left in the text and shown as doubtful.
+    // 村民杨树枯死 is about trees, and 村民杨树反映 about a man. The first is left in the text and shown as doubtful.
     private bool IsEntity(Cut cut)
     {
         const string things = "树木苗草菜粱稻麦瓜果谷牛羊猪鸡鸭鱼群车船管道库房屋楼墙窗灶棚册卡服帽班",
@@ -102,7 +99,7 @@ internal sealed class PersonNames
             _ => null,
         };
 
-    // The cheapest way to cut a stretch into tokens; none but words where they would touch the cut that is left out.
+    // The cheapest way to cut a stretch into tokens. Only plain words may overlap the cut that is excluded.
     private (double Cost, List<Cut> Cuts) Read(int from, int to, Cut? without)
     {
         var best = new double[to - from + 1];
@@ -157,7 +154,7 @@ internal sealed class PersonNames
             cheapest = Math.Min(cheapest, two + name.Skip(2).Sum(_words.Given) + (name.Length == 3 ? 1.5 : 0.7));
         if (double.IsInfinity(cheapest))
             return null;
-        // Where only a name can stand, it may be made of any word: 证人高兴说.
+        // Where the context allows only a name, the name may consist of any word: 证人高兴说.
         var context = _context.Of(start, end);
         cheapest = context switch
         {
@@ -196,7 +193,7 @@ internal sealed class PersonNames
         return end - start != 3 || _words.Given(_text[end - 1]) >= rareInNames || (end < _text.Length && _words.Word(_text.Substring(end - 1, 2)) < everyday);
     }
 
-    // 阿卜杜拉·热西提, 哈维尔: written by their sound; a dot makes them nearly certain.
+    // Transliterated names such as 阿卜杜拉·热西提 and 哈维尔. A dot makes them nearly certain.
     private IEnumerable<(int End, double Cost)> Foreign(int start, int to)
     {
         const double behindDot = 2.5;

@@ -24,8 +24,8 @@ internal static partial class PersonalNumbers
         (BankCard(), "银行账号"),
     ];
 
-    /// <summary>The surest first; some may overlap.</summary>
-    /// <param name="text">In one writing: <see cref="PlainText.Digits"/>.</param>
+    /// <summary>Finds personal numbers, the most certain first. Some may overlap.</summary>
+    /// <param name="text">Normalised: <see cref="PlainText.Digits"/>.</param>
     public static IEnumerable<Piece> Find(string text)
     {
         foreach (var (pattern, kind) in Told)
@@ -94,7 +94,7 @@ internal static partial class PersonalNumbers
     )]
     private static partial Regex Plate();
 
-    // Without an area code only the word before says that it is a telephone.
+    // Without an area code, only the preceding word shows that a number is a telephone.
     [GeneratedRegex(
         @"(?<=(?:电话|座机|固话|传真|总机|联系方式)[\u4e00-\u9fa5]{0,4}[: (]{0,3}(?:\d{7,8}[、,/ ]+)*)"
             + @"(?:\d{7,8}(?!\d)|(?!(?:19|20)\d\d[ -]|[48]00)[2-9]\d{2,3}[ -]\d{4}(?![ -]?\d))|(?<=尾号(?:为|是)?)\d{3,6}(?!\d)"
@@ -153,7 +153,7 @@ internal static partial class PersonalNumbers
     [GeneratedRegex(@"(?:电话|手机|联系方式|微信|账号|账户|卡号|身份证|护照|拨打)[^0-9A-Za-z,。;]{0,6}$")]
     private static partial Regex Person();
 
-    // 电话…次日 counts no times.
+    // In 电话…次日 the 次 is not a unit of the number.
     [GeneratedRegex("(?:电话|手机|座机|联系方式|拨打)(?:号码?)?[为是: (]{0,3}$")]
     private static partial Regex Called();
 

@@ -12,13 +12,13 @@ internal sealed partial class Placeholders
         originals = [];
     private readonly Dictionary<string, List<Piece>> found = [];
 
-    /// <param name="texts">All that will be hidden.</param>
+    /// <param name="texts">All texts that will be masked.</param>
     /// <param name="rules">What is known of the file.</param>
     public Placeholders(IEnumerable<string> texts, MaskRules rules)
     {
         foreach (var text in texts.Distinct())
         foreach (var piece in found[text] = [.. Find(text, rules)])
-            // A year of birth or the last digits of a card are something else in another place.
+            // A year of birth or the last digits of a card may mean something else in another place.
             if (piece.Kind is Name or "称呼" || piece.End - piece.Start > 6)
                 kinds.TryAdd(Key(text[piece.Start..piece.End]), piece.Kind);
         foreach (var person in rules.Persons)
@@ -71,7 +71,7 @@ internal sealed partial class Placeholders
         return labels[Key(words)] = label;
     }
 
-    // Places are those of the text as it was typed.
+    // The positions refer to the text as it was typed.
     private static IEnumerable<Piece> Find(string text, MaskRules rules)
     {
         var plain = PlainText.Of(text);
@@ -80,7 +80,7 @@ internal sealed partial class Placeholders
             .Concat(Places(plain, Mobile(), "手机号"))
             .Concat(Places(plain, Plate(), "车牌号"))
             .Concat(hits.Select(hit => new Piece(hit.Start, End(hit), hit.Kind)))
-            // One that somebody typed must not come back as another person's name.
+            // A placeholder that somebody typed must not be restored as another person's name.
             .Concat(Places(plain, Placeholder(), "隐去"));
 
         // A publication keeps the number in 工业路8号厂房, which may be that of a hall.
@@ -102,7 +102,7 @@ internal sealed partial class Placeholders
 
     private const string Gap = @"[\s-]{0,2}";
 
-    // These three hold whatever words stand around them, and with a gap anywhere.
+    // These three patterns match in any context, and with a gap between any two characters.
     [GeneratedRegex($@"(?<![\d.])[1-8](?:{Gap}\d){{5}}{Gap}(?:1{Gap}9|2{Gap}0)(?:{Gap}\d){{2}}{Gap}[01](?:{Gap}\d){{6}}{Gap}[\dXx](?!\d)")]
     private static partial Regex Identity();
 

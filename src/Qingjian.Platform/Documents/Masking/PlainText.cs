@@ -1,7 +1,7 @@
 namespace Qingjian.Platform.Documents.Masking;
 
-/// <summary>A text in one writing, as the rules read it: half-width signs, one kind of dash and of dot, no gaps inside Chinese words.
-/// Every place can be found again in the text as it was typed.</summary>
+/// <summary>A normalised text, as the masking rules read it: half-width characters, one kind of dash and of dot, no gaps inside Chinese words. Every position
+/// can be mapped back to the text as it was typed.</summary>
 public sealed partial class PlainText
 {
     private readonly int[] _at;
@@ -14,7 +14,7 @@ public sealed partial class PlainText
 
     public string Text { get; }
 
-    /// <summary>The same, sign by sign, with long numbers in Chinese characters (一三九〇…) as digits.</summary>
+    /// <summary>The normalised text, character for character, with long numbers in Chinese characters (一三九〇…) written as digits.</summary>
     public string Digits { get; }
 
     public static PlainText Of(string text)
@@ -39,7 +39,7 @@ public sealed partial class PlainText
     /// <summary>Where a piece of <see cref="Text"/> stands in the text as typed.</summary>
     public (int Start, int Length) Typed(int start, int end) => (_at[start], _at[end - 1] + 1 - _at[start]);
 
-    // Null for signs that cannot be seen.
+    // Returns null for invisible characters.
     private static char? One(string text, int at) =>
         text[at] switch
         {
@@ -53,7 +53,7 @@ public sealed partial class PlainText
             var sign => sign,
         };
 
-    // One that stands alone counts the items of a list.
+    // A circled digit on its own only numbers an item of a list.
     private static bool IsCircledNumber(string text, int at) =>
         (at > 0 && text[at - 1] is (>= '①' and <= '⑨') or '⓪') || (at + 1 < text.Length && text[at + 1] is (>= '①' and <= '⑨') or '⓪');
 

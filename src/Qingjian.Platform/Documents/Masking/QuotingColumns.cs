@@ -3,16 +3,16 @@ using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 
 namespace Qingjian.Platform.Documents.Masking;
 
-/// <summary>Columns into which the words of a complaint may have been copied. They are read through <see cref="StoredQuotes"/>, by whatever query, so
-/// pages, exports and new papers all get the masked text. Never name a column whose bytes are held against a digest.</summary>
+/// <summary>Columns into which the words of a complaint may have been copied. Every query reads them through <see cref="StoredQuotes"/>, so pages, exports and
+/// new papers all get the masked text. Never name a column whose bytes are compared with a digest.</summary>
 public static class QuotingColumns
 {
     private sealed class Masked(bool keepLength) : ValueConverter<string, string>(text => text, stored => StoredQuotes.Hide(stored, keepLength));
 
-    /// <summary>Names such texts and JSON columns, after they have their own conversion.</summary>
+    /// <summary>Declares such text and JSON columns. Call it after they have their own conversion.</summary>
     /// <param name="model">The model of a module.</param>
     /// <param name="names"><c>Type.Property</c>, or a property alone for all of the module's own types that have it.</param>
-    /// <param name="keepLength">One star for each character, where places in the text are stored beside it.</param>
+    /// <param name="keepLength">Writes one star for each character, for texts whose positions are stored beside them.</param>
     public static void MayQuoteInformants(this ModelBuilder model, IReadOnlyCollection<string> names, bool keepLength = false)
     {
         ArgumentNullException.ThrowIfNull(model);

@@ -1,10 +1,10 @@
 namespace Qingjian.Platform.Documents.Masking;
 
-/// <summary>Words that tell of health, minors or trade secrets (办法30 art 64). Whether they may be read depends on whom they are about, so a person
+/// <summary>Finds words about health, minors or trade secrets (办法30 art 64). Whether they may be read depends on whom they are about, so a person
 /// decides.</summary>
 internal static partial class Sensitive
 {
-    /// <param name="text">In one writing: <see cref="PlainText.Text"/>.</param>
+    /// <param name="text">Normalised: <see cref="PlainText.Text"/>.</param>
     public static IEnumerable<Piece> Find(string text) =>
         Words()
             .Matches(text)

@@ -51,7 +51,7 @@ public static partial class StoredQuotes
     private static readonly AsyncLocal<bool> Unmasked = new();
     private static volatile Index? known;
 
-    /// <summary>From now on these are hidden too.</summary>
+    /// <summary>Adds quotes that are hidden from now on.</summary>
     public static void Add(IEnumerable<Quote> quotes)
     {
         lock (Adding)
@@ -62,7 +62,7 @@ public static partial class StoredQuotes
         }
     }
 
-    /// <summary>What is read within comes as it is stored. Nothing of it may be shown.</summary>
+    /// <summary>Runs reads that get the texts as stored, unmasked. Nothing of what they read may be shown.</summary>
     public static async Task AsStored(Func<Task> read)
     {
         ArgumentNullException.ThrowIfNull(read);
@@ -72,7 +72,7 @@ public static partial class StoredQuotes
 
     /// <summary>The text without the quoted words.</summary>
     /// <param name="text">As it is stored.</param>
-    /// <param name="keepLength">One star for each character, where places in the text are stored beside it.</param>
+    /// <param name="keepLength">Writes one star for each character, for texts whose positions are stored beside them.</param>
     public static string Hide(string text, bool keepLength = false)
     {
         ArgumentNullException.ThrowIfNull(text);
@@ -91,7 +91,7 @@ public static partial class StoredQuotes
         return InformantMask.Without(text, pieces, keepLength);
     }
 
-    /// <summary>The same for each text within a JSON document.</summary>
+    /// <summary>Hides the quoted words in each string of a JSON document.</summary>
     public static string HideInJson(string json, bool keepLength = false) =>
         known is null
             ? json
@@ -102,7 +102,7 @@ public static partial class StoredQuotes
                         : literal.Value
                 );
 
-    /// <summary>The passages, and the whole values, in which a search for these words could meet something hidden.</summary>
+    /// <summary>The passages, and the whole values, in which a search for these words could match something hidden.</summary>
     internal static (List<string> Within, List<string> Whole) MetBy(string[] searched)
     {
         var forms = (known?.Quotes ?? []).Where(quote => searched.Any(words => Meets(words, quote))).SelectMany(FormsOf).ToLookup(form => form.Whole);

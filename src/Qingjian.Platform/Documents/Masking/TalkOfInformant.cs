@@ -1,12 +1,13 @@
 namespace Qingjian.Platform.Documents.Masking;
 
-/// <summary>Finds where a record speaks of somebody's complaining. It may say there, in any words, who he is, and a draft never needs that.</summary>
+/// <summary>Finds where a record mentions that somebody complained. Such a passage may identify the informant in any words, and a draft never needs
+/// it.</summary>
 public static partial class TalkOfInformant
 {
-    /// <summary>Whether the text speaks of it anywhere.</summary>
+    /// <summary>Whether the text mentions a complaint anywhere.</summary>
     public static bool In(string text) => Complaining.IsMatch(PlainText.Of(text).Text);
 
-    /// <summary>The text without the sentences that do.</summary>
+    /// <summary>The text without the sentences that mention a complaint.</summary>
     public static string Without(string text) => Sentence.Replace(text, sentence => In(sentence.Value) ? "" : sentence.Value);
 
     [GeneratedRegex(

@@ -39,7 +39,7 @@ internal sealed class Vocabulary
     /// <summary>Cost of a word; null when it is none.</summary>
     public double? Word(string word) => _words.TryGetValue(word, out var known) ? known.Cost : null;
 
-    /// <summary>Whether people do this.</summary>
+    /// <summary>Whether the word is a verb for something that people do.</summary>
     public bool IsVerb(string word) => _words.TryGetValue(word, out var known) && known.Verb;
 
     /// <summary>Cost of a surname of one or two characters; null when it is none.</summary>
@@ -48,7 +48,7 @@ internal sealed class Vocabulary
     /// <summary>Cost of a character in a given name; infinite for those no name has.</summary>
     public double Given(char sign) => _given.TryGetValue(sign, out var cost) ? cost : UnusualGiven;
 
-    /// <summary>Cost of a character in a name that was written by its sound (阿卜杜拉, 哈维尔); null when none is written with it.</summary>
+    /// <summary>Cost of a character in a transliterated name (阿卜杜拉, 哈维尔); null if no such name uses it.</summary>
     public double? Foreign(char sign) => _foreign.TryGetValue(sign, out var cost) ? cost : null;
 
     private static FrozenDictionary<char, float> Signs(IEnumerable<(float Cost, string Text)> lines) =>

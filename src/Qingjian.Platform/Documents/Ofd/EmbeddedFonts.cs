@@ -1,7 +1,7 @@
 namespace Qingjian.Platform.Documents.Ofd;
 
 /// <summary>Collects the glyphs of a document into fonts. A character that has two forms in one font begins a second font.</summary>
-/// <param name="tag">Ends each name, so that a reader takes no font of another open document for it.</param>
+/// <param name="tag">The suffix of each font name, so that a reader does not confuse the font with one of another open document.</param>
 internal sealed class EmbeddedFonts(string tag)
 {
     // The character map of a font has room for a little more.

@@ -65,7 +65,7 @@ internal static class OfdWriter
             else if (items[at] is PageLetter first && !IsSpace(first))
             {
                 var (font, run, outlines) = (fonts.Add(first), new List<PageLetter> { first }, new List<PageShape>());
-                // The lines that make letters bold have their colour, so they can follow the words instead of cutting them up.
+                // The outlines that make letters bold have the letters' colour, so they can be drawn after the words instead of splitting them.
                 for (; at + 1 < items.Count; at++)
                     if (items[at + 1] is PageShape { Fill: null } line && line.Pen?.Ink == first.Ink)
                         outlines.Add(line);
@@ -91,7 +91,7 @@ internal static class OfdWriter
 
     private static (double, double, double, double) Form(PageLetter letter) => (letter.Matrix.A, letter.Matrix.B, letter.Matrix.C, letter.Matrix.D);
 
-    // Along the line and across it, in units of the font's size.
+    // The offset between two letters along the line and across it, in units of the font size.
     private static PdfPoint Step(PageLetter from, PageLetter to) => from.Matrix.Inverse().Transform(new PdfPoint(to.Matrix.E, to.Matrix.F));
 
     private static OfdTextElement Text(List<PageLetter> run, string font)

@@ -35,7 +35,7 @@ internal sealed class PdfPageReader(PdfPages file, int number, CropBox crop, Use
     private PageBox clip = sheet;
     private double groupOpacity = 1;
 
-    // What the next glyphs say, where the PDF states it because their font does not.
+    // The text of the next glyphs, where the PDF states it because their font does not.
     private string? actualText;
 
     public override List<PageItem> Process(int pageNumberCurrent, IReadOnlyList<IGraphicsStateOperation> operations)
@@ -66,7 +66,7 @@ internal sealed class PdfPageReader(PdfPages file, int number, CropBox crop, Use
         var glyph = file.Glyphs.Of(font, code, string.Concat(characters), characterBoundingBox.Width);
         var matrix = renderingMatrix.Multiply(textMatrix).Multiply(transformationMatrix);
         var (filled, stroked) = (mode != TextRenderingMode.Stroke, mode != TextRenderingMode.Fill);
-        // Not every reader can set a ligature such as fi, or the rare character of a name. These become shapes, over unseen text that a search finds.
+        // Not every reader can render a ligature such as fi, or the rare character of a name. These become shapes, over invisible text that a search finds.
         var plain = filled && characters is [[var single]] && char.GetUnicodeCategory(single) != UnicodeCategory.PrivateUse;
         foreach (var character in characters)
             Add(new PageLetter(glyph.Box.Through(matrix), clip, character, plain ? glyph : glyph with { Outline = [] }, matrix, plain ? FillInk() : default));
@@ -195,7 +195,7 @@ internal sealed class PdfPageReader(PdfPages file, int number, CropBox crop, Use
         Add(new PagePicture(new PageBox(0, 0, 1, 1).Through(matrix), clip, file.Pictures.Of(image), matrix, alpha));
     }
 
-    // What lies wholly outside the clip does not show in the PDF either.
+    // An item entirely outside the clip does not show in the PDF either.
     private void Add(PageItem item)
     {
         if (item.Box.Within(clip).Area > 0)

@@ -5,7 +5,7 @@ using UglyToad.PdfPig.Tokens;
 
 namespace Qingjian.Platform.Documents.Ofd;
 
-/// <summary>The pictures of a PDF as JPEG or PNG files. One that stands on every page is read once.</summary>
+/// <summary>The pictures of a PDF as JPEG or PNG files. A picture that appears on every page is read once.</summary>
 internal sealed class PdfPictures
 {
     private readonly Dictionary<(string Entries, string Digest), byte[]> known = [];
@@ -45,7 +45,7 @@ internal sealed class PdfPictures
         });
     }
 
-    // A PDF ignores the camera's note on which side is up, whereas a reader of OFD may follow it.
+    // A PDF ignores the EXIF orientation, whereas an OFD reader may follow it.
     private static bool IsTurned(byte[] jpeg)
     {
         if (jpeg.AsSpan().IndexOf("Exif\0\0"u8) < 0)

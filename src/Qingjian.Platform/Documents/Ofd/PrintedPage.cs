@@ -29,7 +29,7 @@ internal sealed record Glyph(string Font, IReadOnlyList<PathStep> Outline, doubl
 
 internal readonly record struct Ink(byte Red, byte Green, byte Blue, byte Alpha);
 
-/// <summary>How a line is drawn; cap and join bear the names that OFD has for them.</summary>
+/// <summary>How a line is drawn; cap and join use their OFD names.</summary>
 internal sealed record Pen(Ink Ink, double Width, string Cap, string Join, IReadOnlyList<double> Dashes, double DashOffset);
 
 /// <summary>One step of a path, by its letter in OFD: M moves, L draws a line, Q a quadratic and B a cubic curve, and C closes.</summary>

@@ -9,8 +9,8 @@ using Qingjian.Platform.Documents.Signing.Keys;
 
 namespace Qingjian.Platform.Documents.OfficialSeals;
 
-/// <summary>Anybody may send a PDF or OFD as the body and ask whether it was sealed here. The file is not kept. Only an unchanged file finds its paper, and
-/// such a file bears the check code anyway.</summary>
+/// <summary>Anybody may send a PDF or OFD as the body and ask whether it was sealed here. The file is not stored. Only an unchanged file finds its paper, and
+/// such a file shows the check code anyway.</summary>
 internal static class CheckSealedFile
 {
     public const int Largest = 20 << 20;

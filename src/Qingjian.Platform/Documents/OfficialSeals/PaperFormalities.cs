@@ -9,10 +9,10 @@ namespace Qingjian.Platform.Documents.OfficialSeals;
 /// <summary>What an archive has to know of the stamps and signatures on some papers.</summary>
 public static class PaperFormalities
 {
-    /// <summary>Whether it goes out in the agency's name, and so should bear its seal.</summary>
+    /// <summary>Whether a paper is issued in the agency's name, and so should carry the agency's seal.</summary>
     public static bool WantsSeal(this Paper paper) => AskForStamp.TakesSeal(paper);
 
-    /// <summary>Ids of those papers on which a signature that was asked for is awaited, declined or left to the pen.</summary>
+    /// <summary>Ids of those papers on which a requested signature is still awaited, was declined, or is to be written by hand.</summary>
     public static Task<List<string>> UnsignedAmong(this ModuleDb db, IReadOnlyList<string> papers, CancellationToken ct) =>
         db.Set<Countersignature>()
             .Where(each => papers.Contains(each.PaperId) && each.State != CountersignatureState.Signed)

@@ -5,7 +5,7 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Platform.Documents.PaperFonts;
 
-/// <summary>Tells the system administrator that this machine has no Chinese font, until it has one.</summary>
+/// <summary>Shows the system administrator an inbox item as long as this machine has no Chinese font.</summary>
 internal sealed class FontInbox(PaperFaces faces, CallerContext caller, TimeProvider clock) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["系统"];

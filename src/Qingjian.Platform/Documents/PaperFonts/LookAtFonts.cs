@@ -4,7 +4,7 @@ using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Platform.Documents.PaperFonts;
 
-/// <summary>Looks from the start on whether this machine can print Chinese, so that nobody has to find out with a paper in hand.</summary>
+/// <summary>Checks from start-up onwards whether this machine can print Chinese, so that nobody first finds out from a printed paper.</summary>
 [Job("检查中文字体", InEach = NodeRoles.Web | NodeRoles.Worker, StoresNothing = true)]
 internal sealed class LookAtFonts(PaperFaces faces) : IRecurringJob
 {

@@ -49,7 +49,7 @@ public closed record Block;
 /// <summary>A paragraph. Body text begins with an indent of two characters.</summary>
 public sealed record Paragraph(string Text, ParagraphKind Kind = ParagraphKind.Body) : Block
 {
-    /// <summary>It only leads up to the signature, as contact lines do, and never opens the last page.</summary>
+    /// <summary>The paragraph only leads up to the signature, as contact lines do, and is never the first on the last page.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Ends { get; init; }
 }
@@ -72,7 +72,7 @@ public enum ParagraphKind
     /// <summary>仿宋 小四: notes below a form.</summary>
     Note,
 
-    /// <summary>黑体 小四, in the middle: above a table.</summary>
+    /// <summary>黑体 小四, centred: above a table.</summary>
     Caption,
 }
 
@@ -85,10 +85,10 @@ public sealed record FormRow(IReadOnlyList<Field> Fields, int Lines = 1);
 /// <summary>A label and its value; <paramref name="Signature"/> stands right below the value (name and date of an opinion).</summary>
 public sealed record Field(string Label, string Value, [property: JsonPropertyName("signed")] string? Signature = null)
 {
-    /// <summary>As <see cref="SignerId"/>: whoever takes the act that issues the paper.</summary>
+    /// <summary>As <see cref="SignerId"/>: whoever takes the action that issues the paper.</summary>
     public const string Actor = "actor";
 
-    /// <summary>The person who gave this opinion by an act of his own account. His handwriting is put by it when the paper is issued.</summary>
+    /// <summary>The person who gave this opinion by an action from his own account. His handwriting is placed beside it when the paper is issued.</summary>
     [JsonIgnore]
     public string? SignerId { get; init; }
 
@@ -96,7 +96,7 @@ public sealed record Field(string Label, string Value, [property: JsonPropertyNa
     [JsonIgnore]
     public string? GivenInAct { get; init; }
 
-    /// <summary>That handwriting, PNG.</summary>
+    /// <summary>The signer's handwriting, PNG.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public byte[]? Handwriting { get; init; }
 }
@@ -104,7 +104,7 @@ public sealed record Field(string Label, string Value, [property: JsonPropertyNa
 /// <summary>A table of rows and columns.</summary>
 /// <param name="Widths">Shares of the width, one a column.</param>
 /// <param name="Rows">The first is the head, repeated on each page.</param>
-/// <param name="FiguresFrom">Column, from 0, from which cells hold figures and stand at the right.</param>
+/// <param name="FiguresFrom">The column, counted from 0, from which cells hold figures and are aligned right.</param>
 public sealed record DataTable(IReadOnlyList<int> Widths, IReadOnlyList<IReadOnlyList<string>> Rows, int FiguresFrom) : Block;
 
 /// <summary>A chart over the whole width; <paramref name="Height"/> in millimetres.</summary>

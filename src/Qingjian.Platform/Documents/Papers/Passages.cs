@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Documents.Papers;
 
-/// <summary>What the running text of a paper is put together from.</summary>
+/// <summary>The building blocks of a paper's running text.</summary>
 public static class Passages
 {
     /// <summary>Running text, indented.</summary>
@@ -12,7 +12,7 @@ public static class Passages
     /// <summary>From the margin: the addressee.</summary>
     public static Paragraph Flush(string text) => new(text, ParagraphKind.Flush);
 
-    /// <summary>What stands between the text and its signature: contact lines, 此致.</summary>
+    /// <summary>A paragraph between the text and its signature: contact lines, 此致.</summary>
     public static Paragraph Ending(string text) => new(text) { Ends = true };
 
     /// <summary>With exactly one full stop at the end.</summary>

@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Documents.Signing;
 
-/// <summary>A private key with its certificate, wherever the key lies.</summary>
+/// <summary>A private key with its certificate, wherever the key is stored.</summary>
 public interface ISigningKey
 {
     /// <summary>The certificate of the key, with those of its issuers.</summary>
@@ -10,10 +10,10 @@ public interface ISigningKey
     Task<Outcome<byte[]>> Sign(byte[] message, CancellationToken ct);
 }
 
-/// <summary>What the key store, a device and a seal service each do. The answer is not yet verified.</summary>
+/// <summary>The signing operation of the key store, a device or a seal service. Its result is not yet verified.</summary>
 internal delegate Task<Outcome<byte[]>> SignMessage(SignerCertificate certificate, byte[] message, CancellationToken ct);
 
-/// <summary>Hands on only signatures that fit the certificate.</summary>
+/// <summary>Returns only signatures that verify against the certificate.</summary>
 internal sealed class VerifiedKey(SignerCertificate certificate, SignMessage sign) : ISigningKey
 {
     public static readonly Refusal Wrong = Refusal.Of(

@@ -60,7 +60,7 @@ internal static class KeyAlgorithms
 
     public static byte[] Digest(this KeyAlgorithm algorithm, byte[] content) => algorithm == KeyAlgorithm.Sm2 ? Sm3(content) : SHA256.HashData(content);
 
-    /// <summary>Devices, and some services, give the two numbers of a signature on a curve side by side.</summary>
+    /// <summary>Devices, and some services, return the two numbers of an elliptic-curve signature concatenated instead of DER-encoded.</summary>
     public static byte[] AsDer(byte[] signature) =>
         signature.Length == 64
             ? new DerSequence(new DerInteger(new BigInteger(1, signature, 0, 32)), new DerInteger(new BigInteger(1, signature, 32, 32))).GetEncoded()

@@ -5,7 +5,7 @@ using Org.BouncyCastle.X509;
 
 namespace Qingjian.Platform.Documents.Signing;
 
-/// <summary>What people read of a certificate.</summary>
+/// <summary>The details of a certificate that people read.</summary>
 /// <param name="Trial">It is self-signed: no certification authority vouches for it.</param>
 public sealed record CertificateView(
     string Subject,
@@ -35,7 +35,7 @@ public sealed class SignerCertificate
         );
     }
 
-    /// <summary>What people read of it.</summary>
+    /// <summary>The details of the certificate that people read.</summary>
     public CertificateView View { get; }
 
     /// <summary>How its key signs.</summary>
@@ -44,7 +44,7 @@ public sealed class SignerCertificate
     internal IReadOnlyList<X509Certificate> Chain { get; }
     internal X509Certificate Own => Chain[0];
 
-    /// <summary>Why nothing may be signed with it at that instant; null when it is valid.</summary>
+    /// <summary>Why nothing may be signed with the certificate at that instant; null when it is valid.</summary>
     public Refusal? FaultAt(DateTimeOffset at) =>
         at > View.NotAfter
             ? Refusal.Of("certificate-expired", $"证书已于{Minute(View.NotAfter)}到期，不能盖章。请向电子认证机构办理续期，再在“签名密钥”中导入新证书。")

@@ -10,7 +10,7 @@ internal sealed class SealDrawing(PaperFaces faces)
     private const int LongestName = 30,
         LongestLine = 12;
 
-    // Lengths are millimetres on a seal of the usual width, which is drawn with so many pixels to each.
+    // Lengths are in millimetres on a seal of the usual width, which is drawn with this many pixels per millimetre.
     private const double Scale = 24,
         Radius = SealPicture.Usual / 2.0;
 

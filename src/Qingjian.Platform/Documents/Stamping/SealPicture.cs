@@ -4,7 +4,7 @@ using Qingjian.Platform.Files;
 
 namespace Qingjian.Platform.Documents.Stamping;
 
-/// <summary>The imprint of a seal: ink on a transparent ground.</summary>
+/// <summary>The imprint of a seal: ink on a transparent background.</summary>
 /// <param name="Millimetres">Its width on the page; the height follows from the picture.</param>
 public sealed record SealPicture(byte[] Png, int Millimetres = SealPicture.Usual)
 {
@@ -13,7 +13,7 @@ public sealed record SealPicture(byte[] Png, int Millimetres = SealPicture.Usual
         Min = 15,
         Max = 60;
 
-    // 300 to the inch at the usual width.
+    // 300 dpi at the usual width.
     private const uint Pixels = 496;
 
     internal static Refusal? RefuseWidth(int millimetres) =>
@@ -57,7 +57,7 @@ public sealed record SealPicture(byte[] Png, int Millimetres = SealPicture.Usual
         }
     }
 
-    /// <summary>Whether the size that an issued seal states can be meant in millimetres.</summary>
+    /// <summary>Whether the size that an issued seal states is plausible in millimetres.</summary>
     internal static bool HasSize(IssuedSeal seal) => seal is { Width: >= Min and <= Max, Height: >= Min and <= Max };
 
     private static byte[] AsPng(byte[] rgba, MagickImage size)

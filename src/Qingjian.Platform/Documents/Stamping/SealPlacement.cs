@@ -28,7 +28,7 @@ internal static partial class SealPlacement
             return Refusal.Of("seal-no-room", "文书的纸张太小，盖不下这枚印章。请在“文书模板”里改用 A4 纸。");
         var (name, lines) = (Letters(agency), pages.Select(Lines).ToList());
 
-        // The paper's own 落款 comes before those of its annexes. One that the text merely quotes stands at the left.
+        // The paper's own 落款 comes before those of its annexes. A 落款 that the text merely quotes is at the left.
         var dates = lines.SelectMany((page, at) => SignOffs(page, name).Select(box => (Page: at, Box: box))).ToList();
         if (dates.Count > 0)
         {
@@ -52,7 +52,7 @@ internal static partial class SealPlacement
             );
     }
 
-    // Dates that stand alone below the name, each with the name where that takes one line.
+    // Finds dates on a line of their own below the agency's name. The box includes the name if that takes one line.
     private static IEnumerable<PageBox> SignOffs(List<Line> lines, string name) =>
         from at in Enumerable.Range(0, lines.Count)
         where Date().IsMatch(lines[at].Text)

@@ -4,14 +4,14 @@ using Qingjian.Platform.Files;
 
 namespace Qingjian.Platform.Documents.Stamping;
 
-/// <summary>Takes the red imprint of a seal out of a scan, a photo or a PNG. Paper, shadows, black print and the table around the sheet fall away.</summary>
+/// <summary>Extracts the red imprint of a seal from a scan, a photo or a PNG. Paper, shadows, black print and the table around the sheet are removed.</summary>
 public static class SealScan
 {
-    // In pixels. At the longest side, a seal on a whole A4 sheet keeps about 300 to the inch.
+    // In pixels. At the longest side, a seal on a whole A4 sheet keeps about 300 dpi.
     private const int LongestSide = 3500,
         MinSide = 140;
 
-    // Of 255: what is less red is paper.
+    // On a scale to 255. Anything less red counts as paper.
     private const int Faint = 36;
 
     /// <summary>The largest imprint in the picture, or what to do to get a better one.</summary>

@@ -10,7 +10,7 @@ namespace Qingjian.Platform.Documents.Submissions;
 /// <param name="Files">Ids of stored files, for attachments.</param>
 internal sealed record FilledIn(string Label, string Value, IReadOnlyList<string> Files)
 {
-    /// <summary>The fields of a request that have a name for people and something in them.</summary>
+    /// <summary>The fields of a request that have a label and are not empty.</summary>
     public static IReadOnlyList<FilledIn> Of(object request, IReadOnlyDictionary<string, string> names) =>
         [
             .. from parameter in request.GetType().GetConstructors().SelectMany(each => each.GetParameters())

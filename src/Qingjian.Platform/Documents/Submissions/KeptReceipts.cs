@@ -3,7 +3,7 @@ using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Platform.Documents.Submissions;
 
-/// <summary>Each receipt has the text that was entered.</summary>
+/// <summary>Checks that each receipt still has the text that was entered into the evidence log.</summary>
 internal sealed class KeptReceipts(PlatformDb db) : IKeptEvidence
 {
     public Task Check(RowCheck check, CancellationToken ct) =>

@@ -51,7 +51,7 @@ internal static class ReadReceipts
                 )
             : Refusal.NotFound;
 
-    // Made when it is asked for; what counts is the text, whose digest is in its check code.
+    // The DOCX is generated on request. What counts is the text, whose digest is in the check code.
     private static async Task<Outcome<FileContentHttpResult>> Docx(string id, PlatformDb db, PublicSite site, CancellationToken ct) =>
         await Find(id, db, ct) is { } receipt
             ? TypedResults.File(

@@ -2,8 +2,8 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Documents.Submissions;
 
-/// <summary>回执: proof that an enterprise stated something, when, and with which content. Written in the commit of the statement itself and never changed; its
-/// text stands in the evidence log, so anybody who holds it can have it checked.</summary>
+/// <summary>回执: proof that an enterprise stated something, when, and with which content. It is written in the commit of the statement itself and never changed.
+/// Its text is entered in the evidence log, so anybody who holds it can have it checked.</summary>
 internal sealed class Receipt : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }
@@ -11,7 +11,7 @@ internal sealed class Receipt : IDivisionScoped, IOfEnterprise
     public required string? EnterpriseId { get; init; }
     public required string Number { get; init; }
 
-    /// <summary>What was stated, as the trail says it.</summary>
+    /// <summary>What was stated, as the audit log words it.</summary>
     public required string Title { get; init; }
     public required string AboutId { get; init; }
     public DateTimeOffset At { get; init; }

@@ -9,8 +9,8 @@ namespace Qingjian.Platform.Documents.Submissions;
 
 /// <summary>What an enterprise states by one request.</summary>
 /// <param name="bodySha256">Digest of the request's body.</param>
-/// <param name="agencies">Know who receives it.</param>
-/// <param name="enterprises">Know who states it.</param>
+/// <param name="agencies">Finds the agency that receives the statement.</param>
+/// <param name="enterprises">Finds the name of the enterprise that makes it.</param>
 internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpriseNames enterprises)
 {
     private bool given;
@@ -18,11 +18,11 @@ internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpri
     /// <summary>Id of the submission that the request signs; null when it is stated for the first time.</summary>
     public string? Signs { get; init; }
 
-    /// <summary>What the codes in the request are called, as its act looked them up.</summary>
+    /// <summary>Display names of the codes in the request, as its action looked them up.</summary>
     public Dictionary<string, string> Names { get; } = [];
 
-    /// <summary>Whoever acts may sign: the same commit ends the submission and gives the receipt. A request that commits more
-    /// than once gets one receipt.</summary>
+    /// <summary>Called when the caller may sign. The same commit ends the submission and issues the receipt. A request that commits more than once gets one
+    /// receipt.</summary>
     public async Task Give(ModuleDb db, AuditRecord audit, string division, string? enterpriseId, CancellationToken ct)
     {
         if (given)
@@ -88,7 +88,7 @@ internal sealed class Statement(string bodySha256, IAgencies agencies, IEnterpri
     }
 }
 
-/// <summary>Somebody who may not sign for the enterprise came as far as the commit: nothing was written.</summary>
+/// <summary>Thrown when somebody who may not sign for the enterprise reaches the commit. Nothing was written.</summary>
 internal sealed class UnsignedException(AuditRecord audit, string division, string? enterpriseId) : Exception($"{audit.Kind} has to be signed for.")
 {
     public AuditRecord Act => audit;

@@ -29,13 +29,13 @@ internal sealed class Submission : IStateful<SubmissionState>, IOfEnterprise
     public required string Division { get; init; }
     public required string? EnterpriseId { get; init; }
 
-    /// <summary>What it does, as the trail will say it.</summary>
+    /// <summary>What the submission does, as the audit log will word it.</summary>
     public required string Title { get; init; }
 
     /// <summary>What was filled in, in words.</summary>
     public required IReadOnlyList<FilledIn> Content { get; init; }
 
-    /// <summary>Id of the thing that it is about; a new one for what only begins with it.</summary>
+    /// <summary>Id of the entity that the submission is about; a new id where the submission creates the entity.</summary>
     public required string AboutId { get; init; }
 
     // The request as it was sent: method and pattern of its endpoint, the values in the pattern, the body.
@@ -48,7 +48,7 @@ internal sealed class Submission : IStateful<SubmissionState>, IOfEnterprise
     public required string FilledBy { get; init; }
     public DateTimeOffset FilledAt { get; init; }
 
-    /// <summary>When the thing that it is about is due; null where it is not.</summary>
+    /// <summary>When the entity that the submission is about is due; null where it has no deadline.</summary>
     public DateTimeOffset? DueAt { get; init; }
     public string? SignedBy { get; set; }
 

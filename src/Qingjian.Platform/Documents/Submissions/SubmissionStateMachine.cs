@@ -7,10 +7,10 @@ namespace Qingjian.Platform.Documents.Submissions;
 internal static class SubmissionStateMachine
 {
     public static readonly StateMachine<Submission, SubmissionState> Table = new StateMachine<Submission, SubmissionState>("submission", "报送件")
-        // Its route takes the request that was kept (TakeStatements).
+        // The route of this action replays the stored request (TakeStatements).
         .SystemAction<StateChange<Submission, EmptyRequest>, EmptyRequest>("sign", "签署", Transition.From(Waiting).To(Signed), Permission.SignStatements)
         .UserAction<SendBack, ReasonRequest>("send-back", "退回", Permission.SignStatements, Transition.From(Waiting).To(SentBack))
-        // To take it back states nothing: it needs no signature itself.
+        // A withdrawal states nothing, so it needs no signature itself.
         .UserAction<EmptyRequest>("withdraw", "撤回", Permission.SignedIn, Transition.From(Waiting).To(Withdrawn), (submission, caller) =>
             caller.Is(submission.FilledById) ? null : Refusal.OfCaller("submission-filler", "报送件由填报人撤回；不同意的请退回。")
         );

@@ -8,13 +8,12 @@ using Qingjian.Platform.Documents.Papers.Issuing;
 
 namespace Qingjian.Platform.Documents.Submissions;
 
-/// <summary>
-/// Every request by which an enterprise states something passes here. Who may sign for the enterprise states it at once. For anybody else the request runs as
-/// far as its commit, so that all its checks are made, and is kept as a <see cref="Submission"/>; signing takes it again in the name of the signer.
-/// </summary>
+/// <summary>Middleware for every request by which an enterprise states something. A caller who may sign for the enterprise makes the statement at once. For
+/// anybody else the request runs as far as its commit, so that all its checks are made, and is stored as a <see cref="Submission"/>. Signing replays it in the
+/// name of the signer.</summary>
 internal static class TakeStatements
 {
-    /// <summary>On the endpoint that signs; what it does is done by the endpoint of the kept request.</summary>
+    /// <summary>Marks the endpoint that signs. Its work is done by the endpoint of the stored request.</summary>
     internal sealed record SignsSubmission;
 
     /// <summary>The answer, with status 202, to somebody whose post does not sign.</summary>
@@ -60,7 +59,7 @@ internal static class TakeStatements
         }
     }
 
-    // The request becomes the one that was kept.
+    // Replaces the current request with the stored one.
     private static async Task<Refusal?> Recall(HttpContext http, CallerContext context)
     {
         var ct = http.RequestAborted;

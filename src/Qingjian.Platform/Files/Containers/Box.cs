@@ -1,9 +1,9 @@
 namespace Qingjian.Platform.Files.Containers;
 
-/// <summary>A box of an MP4 or MOV file: its name, where its content begins and where it ends.</summary>
+/// <summary>A box of an MP4 or MOV file: its reader (Tape), its name, and where its content begins and ends.</summary>
 internal sealed record Box(ChunkedReader Tape, string Name, long Start, long End)
 {
-    /// <summary>The box that begins here, as long as it says it is; null where none can.</summary>
+    /// <summary>Reads the box that begins at an offset, with the length that it declares; null if no box can begin there.</summary>
     public static Box? At(ChunkedReader reader, long at, long end)
     {
         if (end - at < 8)
@@ -17,7 +17,7 @@ internal sealed record Box(ChunkedReader Tape, string Name, long Start, long End
         return size < head || size > long.MaxValue - at ? null : new Box(reader, reader.Tag(at + 4), at + head, at + size);
     }
 
-    /// <param name="skipped">Bytes of its own before the first box within.</param>
+    /// <param name="skipped">The number of the box's own bytes before its first child.</param>
     public IEnumerable<Box> Within(int skipped = 0)
     {
         for (var box = At(Tape, Start + skipped, End); box is not null && box.End <= End; box = At(Tape, box.End, End))

@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Files.Containers;
 
-/// <summary>A file of any length read in small pieces. Whatever lies beyond its end is named as a cut file.</summary>
+/// <summary>Reads a file of any length in small pieces. A read beyond its end is reported as a truncated file.</summary>
 internal sealed class ChunkedReader(Stream content)
 {
     private readonly byte[] piece = new byte[1024];
@@ -48,7 +48,7 @@ internal sealed class ChunkedReader(Stream content)
     /// <summary>The first 200 bytes of a text.</summary>
     public string Text(long at, long end) => Encoding.UTF8.GetString(Bytes(at, (int)Math.Clamp(end - at, 0, 200))).Trim('\0', ' ', '\n', '\r');
 
-    /// <summary>Playing time; no recorder writes a file of nothing, or of a month.</summary>
+    /// <summary>Converts seconds to a playing time. No recorder writes a file of zero length, or of a month, so both are rejected.</summary>
     public static TimeSpan Lasting(double seconds) =>
         seconds switch
         {

@@ -4,7 +4,7 @@ using MetadataExtractor.IO;
 
 namespace Qingjian.Platform.Files.Containers;
 
-/// <summary>Time, place and camera that a photo bears.</summary>
+/// <summary>Reads the time, place and camera that a photo records.</summary>
 internal static class Exif
 {
     private const int OffsetTimeOriginal = 0x9011;

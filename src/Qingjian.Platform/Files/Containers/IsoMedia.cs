@@ -23,7 +23,7 @@ internal static class IsoMedia
         };
     }
 
-    // Recorders append tails of their own, which are no boxes: only pictures and index have to be whole.
+    // Recorders append trailers of their own, which are not boxes. Only the media data and the index have to be complete.
     private static IEnumerable<Box> Boxes(ChunkedReader reader)
     {
         for (var box = Box.At(reader, 0, reader.Length); box is not null; box = Box.At(reader, box.End, reader.Length))
@@ -91,7 +91,7 @@ internal static class IsoMedia
             return new(head.Number(head.IsWide ? 20 : 12), kind == "vide", clock.Number(clock.IsWide ? 20 : 12), media.Need("minf").Need("stbl"));
         }
 
-        /// <summary>Playing time of what the index names, after a look that its last sample lies in the file.</summary>
+        /// <summary>The playing time of the samples in the index, after checking that the last sample is within the file.</summary>
         public double IndexedSeconds()
         {
             var (chunks, wide) = Table.Find("co64") is { } large ? (large, 8) : (Table.Need("stco"), 4);
@@ -99,7 +99,7 @@ internal static class IsoMedia
                 return 0;
             var last = chunks.Number(8 + ((chunks.Number(4) - 1) * wide), wide);
             Table.Tape.Demand(last, LastChunkBytes());
-            // A card that was pulled too early leaves the room for the pictures, and nothing in it.
+            // A memory card that was pulled out too early leaves the space for the frames allocated but empty.
             if (IsFilm && Table.Tape.Big(last, 6) == 0)
                 throw UnopenableException.Damaged();
             var (times, ticks) = (Table.Need("stts"), 0.0);
@@ -114,7 +114,7 @@ internal static class IsoMedia
                 return 1;
             var runs = Table.Need("stsc");
             var (samples, same, all) = (runs.Number(runs.Number(4) * 12), sizes.Number(4), sizes.Number(8));
-            // Old QuickTime sound counts samples of size 1, whatever they take.
+            // Old QuickTime sound declares samples of size 1, whatever their real size.
             if (same != 0)
                 return same == 1 ? 1 : samples * same;
             var bytes = 0L;

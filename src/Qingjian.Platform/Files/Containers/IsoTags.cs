@@ -36,7 +36,7 @@ internal static partial class IsoTags
     {
         if (meta is null || meta.End - meta.Start < 8)
             yield break;
-        // In MP4 it begins with a version, in MOV at once with a box.
+        // In MP4 the meta box begins with a version, in MOV directly with a box.
         var parts = meta.Within(meta.Number(0) == 0 ? 4 : 0).Take(MaxTags).ToList();
         var keys = parts.Find(static box => box.Name == "keys")?.Within(8).Take(MaxTags).Select(static key => key.Text(0)).ToList() ?? [];
         foreach (var item in parts.Find(static box => box.Name == "ilst")?.Within() ?? [])
@@ -55,7 +55,7 @@ internal static partial class IsoTags
             ? (double.Parse(found[2].Value, CultureInfo.InvariantCulture), double.Parse(found[1].Value, CultureInfo.InvariantCulture))
             : null;
 
-    // Version and language, a name that ends in nought, a role, then degrees in 16.16 bits.
+    // The layout is version and language, a zero-terminated name, a role, then degrees in 16.16 fixed point.
     private static (double Longitude, double Latitude)? PlaceOf(Box? place)
     {
         if (place is null || place.End - place.Start < 16)

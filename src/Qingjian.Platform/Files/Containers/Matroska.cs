@@ -74,7 +74,7 @@ internal static class Matroska
         return facts with { Codec = CodecOf(codec), Length = ChunkedReader.Lasting(Math.Max(told, last - first) * nanoseconds / 1e9) };
     }
 
-    // The noughts before the first one say how many bytes follow.
+    // The zero bits before the first one bit say how many bytes follow.
     private static long Number(ChunkedReader reader, ref long at, out int bits)
     {
         var bytes = byte.LeadingZeroCount((byte)reader.Big(at, 1)) + 1;

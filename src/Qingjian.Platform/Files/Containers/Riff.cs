@@ -10,7 +10,7 @@ internal static class Riff
         // Sizes and index are written when the recording ends.
         if (reader.Little(4, 4) is 0 or uint.MaxValue)
             throw UnopenableException.NoIndex();
-        // A long film goes on in further RIFF chunks.
+        // A long video continues in further RIFF chunks.
         for (var at = 0L; reader.Has(at, "RIFF"u8); at += 8 + reader.Little(at + 4, 4))
             reader.Demand(at + 8, reader.Little(at + 4, 4));
         var whole = new Chunk("AVI ", 12, 8 + reader.Little(4, 4));
@@ -54,7 +54,7 @@ internal static class Riff
     {
         for (var at = parent.Start; at + 8 <= parent.End && reader.Little(at, 4) != 0; )
         {
-            // Whoever writes into a pipe cannot go back to say the size.
+            // A program that writes into a pipe cannot go back to fill in the size.
             var size = reader.Little(at + 4, 4) is var told and not uint.MaxValue ? told : parent.End - at - 8;
             reader.Demand(at + 8, size);
             yield return reader.Tag(at) is var name and not "LIST" ? new(name, at + 8, at + 8 + size) : new(reader.Tag(at + 8), at + 12, at + 8 + size);

@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Files.Containers;
 
-/// <summary>MP3, AAC and AMR: frames one after the other, each of which says its length.</summary>
+/// <summary>MP3, AAC and AMR: a sequence of frames, each of which states its length.</summary>
 internal static class SoundFrames
 {
     private static readonly int[] Mpeg1Kilobits = [0, 32, 40, 48, 56, 64, 80, 96, 112, 128, 160, 192, 224, 256, 320, 0];
@@ -29,13 +29,13 @@ internal static class SoundFrames
             reader.Demand(at, frame.Bytes);
             (at, seconds) = (at + frame.Bytes, seconds + frame.Seconds);
         }
-        // Titles and padding may follow the sound.
+        // Tags and padding may follow the sound.
         if (reader.Length - at > Math.Max(512, reader.Length / 100) && !reader.Has(at, "APETAGEX"u8))
             throw UnopenableException.Damaged();
         return MediaFacts.None with { Codec = codec, Length = ChunkedReader.Lasting(seconds.RoundTo(3)) };
     }
 
-    // An ID3 tag says its size in four times seven bits; noughts may pad it further.
+    // An ID3 tag states its size in four groups of seven bits; zero bytes may pad it further.
     private static long AfterTitle(ChunkedReader reader)
     {
         var at = 0L;

@@ -80,7 +80,8 @@ internal sealed class TransportStream
         }
     }
 
-    // The clock runs over after 26 hours, pictures come out of order, and it leaps where pieces were joined: a leap of over ten seconds is no playing time.
+    // The clock wraps after 26 hours, pictures come out of order, and the clock jumps where pieces were joined. A jump of over ten seconds does not count as
+    // playing time.
     private void Shown(long stamp)
     {
         var step = ((stamp - (before ?? stamp) + (Wrap / 2)) & (Wrap - 1)) - (Wrap / 2);

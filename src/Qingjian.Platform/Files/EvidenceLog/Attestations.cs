@@ -6,14 +6,14 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>Shows another house that an act of this one entered a content into the log.</summary>
+/// <summary>Proves to another installation that an action in this installation entered some content into the evidence log.</summary>
 /// <param name="Checkpoint">The signed checkpoint, as it is published.</param>
 /// <param name="Index">Place of the entry in the log, from 0.</param>
 /// <param name="Entry">Its bytes.</param>
 /// <param name="Path">Hexadecimal hashes that lead from the entry to the root of the checkpoint.</param>
 public sealed record Attestation(byte[] Checkpoint, long Index, byte[] Entry, IReadOnlyList<string> Path);
 
-/// <summary>What an <see cref="Attestation"/> is worth.</summary>
+/// <summary>The result of checking an <see cref="Attestation"/>.</summary>
 public enum Attested
 {
     /// <summary>One of the keys signed for this content.</summary>
@@ -26,7 +26,7 @@ public enum Attested
     Altered,
 }
 
-/// <summary>Makes attestations of this house and checks those of others.</summary>
+/// <summary>Makes attestations of this installation and checks those of others.</summary>
 public sealed class Attestations
 {
     private readonly PlatformDb db;
@@ -35,10 +35,10 @@ public sealed class Attestations
 
     internal Attestations(PlatformDb db, LocalEvidenceLog evidenceLog, Sequencer sequencer) => (this.db, this.evidenceLog, this.sequencer) = (db, evidenceLog, sequencer);
 
-    /// <summary>The public keys by which others check them, one a line; empty while the log is not open.</summary>
+    /// <summary>The public keys by which others check this installation's attestations, one per line; empty while the log is not open.</summary>
     public string Keys => Checkable(evidenceLog.Keys);
 
-    /// <summary>Those keys of a list that can be checked against, one a line; empty when there is none or a line is no key.</summary>
+    /// <summary>The keys of a list that can be used for checking, one per line; empty when there is none or a line is not a key.</summary>
     public static string Checkable(string keys)
     {
         ArgumentNullException.ThrowIfNull(keys);
@@ -46,7 +46,7 @@ public sealed class Attestations
         return string.Join('\n', (KeyRing.Read(lines) ?? []).Select(static known => known.Key));
     }
 
-    /// <summary>Enters a content with the commit of an act.</summary>
+    /// <summary>Enters content into the evidence log with the commit of an action.</summary>
     /// <returns>Its SHA-256, lower-case hexadecimal.</returns>
     public static string Enter(AuditRecord audit, byte[] content)
     {
@@ -57,7 +57,7 @@ public sealed class Attestations
         return digest;
     }
 
-    /// <summary>Attests what an act on an object has entered; a checkpoint is signed if need be. Refused while the entry has not reached the log.</summary>
+    /// <summary>Attests what an action on an object has entered; a checkpoint is signed if need be. Refused while the entry has not reached the log.</summary>
     public async Task<Outcome<Attestation>> Of(EvidenceObject about, string sha256, CancellationToken ct)
     {
         await sequencer.CatchUp(ct);
@@ -75,10 +75,10 @@ public sealed class Attestations
         );
     }
 
-    /// <summary>Checks the attestation of another house. Never throws on any bytes.</summary>
-    /// <param name="attestation">As it came.</param>
-    /// <param name="keys">Public keys of that house, one a line, which came by another way.</param>
-    /// <param name="objectType">Kind of object whose act must have entered it: any upload stands in the log too, and proves nothing.</param>
+    /// <summary>Checks the attestation of another installation. Never throws on any bytes.</summary>
+    /// <param name="attestation">The attestation as it was received.</param>
+    /// <param name="keys">Public keys of that installation, one per line, received through another channel.</param>
+    /// <param name="objectType">Type of the object whose action must have entered the content: any upload is in the log too, and proves nothing.</param>
     /// <param name="content">The bytes that it is to attest.</param>
     public static Attested Check(Attestation attestation, string keys, string objectType, byte[] content)
     {

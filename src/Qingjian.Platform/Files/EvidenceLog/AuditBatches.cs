@@ -5,14 +5,14 @@ using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>Copies the audit trail into the evidence log: every minute, up to 1,000 records as one entry that holds the Merkle root of
-/// their hashes. Not an act of anybody, so it leaves no record of its own.</summary>
+/// <summary>Copies the audit log into the evidence log: every minute, up to 1,000 records as one entry that holds the Merkle root of their hashes. This is
+/// nobody's action, so it leaves no audit record of its own.</summary>
 [Job("审计记录存证")]
 internal sealed class AuditBatches(PlatformDb db, TimeProvider clock) : IRecurringJob
 {
     private const int Max = 1000;
 
-    // PostgreSQL may commit a lower position after a higher one; a record can be late by far fewer than this many.
+    // PostgreSQL may commit a lower position after a higher one. A record is late by far fewer positions than this.
     private const long LateBy = 10_000;
 
     public async Task Run(CancellationToken ct)

@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Files.EvidenceLog;
 public static class BatchRoot
 {
     /// <param name="digests">SHA-256 digests, 64 hexadecimal digits each, in the order of the batch.</param>
-    /// <returns>64 lower-case hexadecimal digits; of no digests, the hash of nothing.</returns>
+    /// <returns>64 lower-case hexadecimal digits; for no digests, the hash of empty input.</returns>
     public static string Of(IEnumerable<string> digests)
     {
         ArgumentNullException.ThrowIfNull(digests);

@@ -5,8 +5,8 @@ using Qingjian.Platform.Documents.Masking;
 
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>Puts entries into words: who, and what he did. A record that names its person and title is believed first, because its digest stands in the
-/// log; the others are named by the audit trail.</summary>
+/// <summary>Describes evidence entries in words: who, and what he did. A record that names its person and title takes precedence, because its digest is in the
+/// evidence log; the others are described from the audit log.</summary>
 internal sealed class Custody(PlatformDb db, ObjectWords words)
 {
     private sealed record Trace(string ObjectId, string PersonId, string PersonName, string Post, string Kind, string Title, DateTimeOffset At);
@@ -14,7 +14,7 @@ internal sealed class Custody(PlatformDb db, ObjectWords words)
     /// <summary>A person as a bundle names him.</summary>
     public static string Who(string name, string post) => post.Length == 0 ? name : $"{name}（{post}）";
 
-    /// <param name="entries">Rows that stand in the log, each with the place of its content in the bundle.</param>
+    /// <param name="entries">Rows that are in the log, each with the path of its content in the bundle.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<List<CustodyStep>> Of(IReadOnlyList<(EvidenceRow Row, string? File)> entries, CancellationToken ct)
     {
@@ -57,7 +57,7 @@ internal sealed class Custody(PlatformDb db, ObjectWords words)
         );
     }
 
-    // A damaged record goes into the bundle as it is, where the verifier names it.
+    // A damaged record goes into the bundle as it is, and the verifier reports it there.
     private static Dictionary<string, string> TextsOf(string? content)
     {
         try

@@ -1,7 +1,7 @@
 namespace Qingjian.Platform.Files.EvidenceLog;
 
 /// <summary>An object whose entries belong into a bundle.</summary>
-/// <param name="Type">Object type as in its acts, e.g. <c>case</c>.</param>
+/// <param name="Type">Object type as in its audit records, e.g. <c>case</c>.</param>
 /// <param name="Id">Object id.</param>
 public sealed record EvidenceObject(string Type, string Id);
 
@@ -9,19 +9,19 @@ public sealed record EvidenceObject(string Type, string Id);
 /// <param name="About">The object the bundle is about.</param>
 /// <param name="Further">Objects whose entries belong to it: of a case its clue, its inspections.</param>
 /// <param name="Files">Ids of stored files that belong to it.</param>
-/// <param name="Papers">Contents the module keeps itself and entered with their plain digest: issued papers, sealed records.</param>
+/// <param name="Papers">Contents that the module stores itself and entered with their plain digest: issued papers, sealed records.</param>
 public sealed record BundleRequest(EvidenceObject About, IReadOnlyList<EvidenceObject> Further, IReadOnlyList<string> Files, IReadOnlyList<BundlePaper> Papers)
 {
-    /// <summary>What the bundle is about, as a judge reads it; null says kind and id of the object.</summary>
+    /// <summary>What the bundle is about, as a judge reads it; with null the kind and id of the object are used.</summary>
     public string? Title { get; init; }
 
-    /// <summary>What is known of files and papers beyond their names. Several about one content add up.</summary>
+    /// <summary>What is known of files and papers beyond their names. Several notes about one content are combined.</summary>
     public IReadOnlyList<BundleNote> Notes { get; init; } = [];
 
     /// <summary>Entries of these objects that stay out, by their id or their digest: what the receiver is not to read.</summary>
     public IReadOnlySet<string> Withheld { get; init; } = new HashSet<string>();
 
-    /// <summary>Contents that lie at paths of the module's choice. They go before files and papers of the same digest.</summary>
+    /// <summary>Contents at paths of the module's choice. They take precedence over files and papers with the same digest.</summary>
     public IReadOnlyList<PlacedContent> Placed { get; init; } = [];
 }
 
@@ -39,7 +39,7 @@ public sealed record PlacedContent(string Path, string Sha256, long Size, Func<S
 /// <param name="Facts">What it shows and proves, who took it, when and where: label and text. Those without a text are left out.</param>
 public sealed record BundleNote(string Sha256, string Name, string Kind, IReadOnlyList<(string Label, string? Text)> Facts);
 
-/// <summary>A content a module keeps itself.</summary>
+/// <summary>A content that a module stores itself.</summary>
 /// <param name="Name">Name to show in the bundle.</param>
 /// <param name="Bytes">The bytes whose SHA-256 was entered.</param>
 public sealed record BundlePaper(string Name, byte[] Bytes)
@@ -59,10 +59,10 @@ public interface IBundleSource
     Task<BundleRequest?> Gather(string id, CancellationToken ct);
 }
 
-/// <summary>Makes evidence bundles. Whoever asks has already made sure that the caller may see what is asked for.</summary>
+/// <summary>Makes evidence bundles. The calling code must already have checked that the user may see what is requested.</summary>
 public interface IEvidenceBundles
 {
-    /// <summary>Writes a bundle as a zip: entries, proofs, checkpoint, keys, contents, description, index and the page that checks it. The
-    /// handing-out is an act of the caller and enters the log itself. Refused when nothing of the object stands in the log.</summary>
+    /// <summary>Writes a bundle as a zip: entries, proofs, checkpoint, keys, contents, description, index and the page that checks it. The export is an action
+    /// of the caller and is itself entered into the log. Refused when the log holds nothing about the object.</summary>
     Task<Outcome<long>> Write(BundleRequest request, Stream zip, CancellationToken ct);
 }

@@ -7,7 +7,7 @@ using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>The office's desk for evidence: what stands in the log of the objects one may see, and bundles of them.</summary>
+/// <summary>The office's evidence endpoints: what the log holds about the objects that the caller may see, and bundles of them.</summary>
 internal static class EvidenceEndpoints
 {
     /// <summary>One entry. The content stays with the object; here are ids and digests.</summary>
@@ -160,7 +160,7 @@ internal static class EvidenceEndpoints
     {
         if (await Asked(objectType, objectId, db, caller.Current, sources, files, ct) is not { } request)
             return Refusal.NotFound;
-        // A bundle may be many gigabytes: it is made on the disk of the house.
+        // A bundle may be many gigabytes: it is built on the installation's disk.
         var zip = TemporaryFile.Open(Path.Combine(database.Folder, "tmp"));
         try
         {
@@ -210,7 +210,7 @@ internal static class EvidenceEndpoints
         return seen ? new BundleRequest(new EvidenceObject(objectType, objectId), [], opens ? [objectId] : [], []) : null;
     }
 
-    // Of an object without an area (a batch, a key, a setting) everybody who reads evidence may see the entry.
+    // Everybody who reads evidence may see the entries of an object without an area (a batch, a key, a setting).
     private static Expression<Func<EvidenceRow, bool>> Seen(Caller caller)
     {
         var (division, enterprise) = (caller.Division, caller.EnterpriseId);

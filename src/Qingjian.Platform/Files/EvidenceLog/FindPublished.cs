@@ -4,8 +4,8 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>Where a published text stands in the log, asked by its digest. Only what was published can be found: of other records
-/// even the existence is nobody's business.</summary>
+/// <summary>Finds the position of a published text in the log by its digest. Only published texts can be found: even the existence of other records is
+/// confidential.</summary>
 internal static class FindPublished
 {
     /// <param name="Index">Place in the log; null while the entry waits for its checkpoint.</param>

@@ -4,7 +4,8 @@ using Qingjian.Evidence.Tree;
 
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>The log as it is read, wherever it lies. Its members are those of <see cref="TransparencyLog"/>; proofs are given for sizes that were signed.</summary>
+/// <summary>Read access to the log, wherever it is stored. Its members are those of <see cref="TransparencyLog"/>; proofs are given for sizes that were
+/// signed.</summary>
 internal interface ISignedLog
 {
     long Size { get; }

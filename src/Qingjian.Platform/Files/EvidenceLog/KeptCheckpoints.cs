@@ -14,7 +14,7 @@ internal sealed class KeptCheckpoint
     public required string Note { get; init; }
 }
 
-/// <summary>The first checkpoint of each hour stays published. Keeping it is no act of anybody, so it leaves no record.</summary>
+/// <summary>The first checkpoint of each hour stays published. Storing it is nobody's action, so it leaves no audit record.</summary>
 internal static class KeptCheckpoints
 {
     private const int AtOnce = 24;

@@ -2,7 +2,7 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>Where the <see cref="LogKeys"/> lie: short texts by name.</summary>
+/// <summary>Where the <see cref="LogKeys"/> are stored: short texts by name.</summary>
 internal interface IKeyShelf
 {
     IEnumerable<string> Names { get; }
@@ -44,7 +44,7 @@ internal sealed class FolderShelf(string dataFolder) : IKeyShelf
     private static bool IsSecret(string name) => name.EndsWith(".pem", StringComparison.Ordinal);
 }
 
-/// <summary>The same in the database of a cluster, as they lie there now.</summary>
+/// <summary>The keys in the database of a cluster, as they were when this object was created.</summary>
 internal sealed class SharedShelf(SharedKeys keys) : IKeyShelf
 {
     public const string Prefix = "evidence/";
@@ -56,7 +56,7 @@ internal sealed class SharedShelf(SharedKeys keys) : IKeyShelf
 
     public void Add(string name, string text)
     {
-        // The day of a key whose making was cut off stays.
+        // If the creation of a key was interrupted, the day already stored for it is kept.
         if (_texts.TryAdd(name, text))
             keys.Add(Prefix + name, text);
     }

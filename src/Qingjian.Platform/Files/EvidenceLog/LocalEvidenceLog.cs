@@ -7,7 +7,7 @@ using Qingjian.Platform.Files.EvidenceLog.Shared;
 
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>Where the log of this house stands.</summary>
+/// <summary>The state of this installation's evidence log.</summary>
 internal enum LogState
 {
     /// <summary>Not opened yet, or another program on the same folder writes it; tried again.</summary>
@@ -16,12 +16,12 @@ internal enum LogState
     /// <summary>Open for reading; a program that serves alone also writes it.</summary>
     Open,
 
-    /// <summary>It contradicts what was signed, or its disk failed: nothing enters until a person has looked.</summary>
+    /// <summary>The log contradicts what was signed, or its disk failed. Nothing is entered until a person has investigated.</summary>
     Broken,
 }
 
-/// <summary>The log of this house, opened once in the program. Reading is free for all; <see cref="Sequencer"/> alone writes. That of a
-/// cluster is the <see cref="SharedLog"/>, and is never opened in a folder.</summary>
+/// <summary>The evidence log of this installation, opened once per program. Anyone may read; only <see cref="Sequencer"/> writes. The log of a cluster is the
+/// <see cref="SharedLog"/>, and is never opened in a folder.</summary>
 internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, IOptions<LogOptions> options, TimeProvider clock) : IDisposable
 {
     private const long WriterLock = 0x716A_6576_6964; // "qjevid"
@@ -35,7 +35,7 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
     private string? _openedWith;
     private bool _keyLost;
 
-    /// <summary>The log to read from, or null while it is not open. In a cluster each look asks the database and shows one moment.</summary>
+    /// <summary>The log to read from, or null while it is not open. In a cluster each access queries the database and gives a snapshot.</summary>
     public ISignedLog? Current =>
         database.Shared ? shared.Read()
         : InFolder is { } log ? new FolderLog(log)
@@ -49,13 +49,13 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
         : shared.Fault is null ? LogState.Open
         : LogState.Broken;
 
-    /// <summary>Whether it is this program that writes it.</summary>
+    /// <summary>Whether this program is the one that writes the log.</summary>
     public bool IsWritten => InFolder is not null || shared.IsWritten;
 
     /// <summary>The log was signed with a key that is no longer in the folder.</summary>
     public bool KeyIsLost => !database.Shared && (_keyLost || (InFolder is not null && _keys.AreMissing));
 
-    /// <summary>Why it waits or is broken, for the status page.</summary>
+    /// <summary>Why the log is waiting or broken, for the status page.</summary>
     public string? Why => shared.Fault ?? _why;
 
     public string Folder => Path.Combine(database.Folder, DataVerification.LogFolder);
@@ -71,7 +71,7 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
     private IReadOnlyList<LogTree> _trees = [];
 
     /// <summary>Opens the log, making keys and folders on first start. False when another program holds it.</summary>
-    /// <exception cref="EvidenceLogBrokenException">It contradicts what was signed.</exception>
+    /// <exception cref="EvidenceLogBrokenException">The log contradicts what was signed.</exception>
     public bool TryOpen()
     {
         var now = clock.GetUtcNow();
@@ -79,13 +79,13 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
         {
             if (!HoldDatabase())
                 return false;
-            // A cluster may have taken the house over while this program stood by.
+            // A cluster may have taken over the installation while this program was on standby.
             if (database.LookIfShared())
             {
                 ReleaseDatabase();
                 return false;
             }
-            // A new key would bear the name of the lost one, and could not go on with its log.
+            // A new key would have the name of the lost one, and could not continue its log.
             if (_keys.AreMissing && new[] { Folder, SecondPlace }.Any(place => File.Exists(Path.Combine(place, "checkpoint"))))
                 throw KeyLost();
             _trees = _keys.Trees(options.Value.Origin, options.Value.Sm3, now);
@@ -127,7 +127,7 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
     {
         var path = Path.Combine(Folder, "keys");
         var published = File.Exists(path) ? File.ReadAllLines(path) : [];
-        // Only those of the first tree, which are named as the first line is: the second tree can be switched off.
+        // Only the keys of the first tree count, which have the same name as the first line, because the second tree can be switched off.
         return published.Where(line => line.Split('+')[0] == published[0].Split('+')[0]).Except(Keys.Split('\n')).Any();
     }
 
@@ -155,8 +155,8 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
         return InFolder is { } log && log.Size > (log.Head()?.Checkpoint.Size ?? 0) && (age >= options.Value.CheckpointEvery || age < TimeSpan.Zero);
     }
 
-    /// <summary>Asks the database whether this program may still write. A restart or failover of the server, or a line that was cut, ends the
-    /// session and the lock with it; then the log is let go of and may be opened anew.</summary>
+    /// <summary>Asks the database whether this program may still write. A restart or failover of the server, or a broken connection, ends the session and its
+    /// lock. The log is then closed and may be opened again.</summary>
     public void LetGoWhenLost()
     {
         if (_writer is null)
@@ -172,7 +172,7 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
         }
     }
 
-    /// <summary>Lets go of the log; it may be opened anew.</summary>
+    /// <summary>Closes the log; it may be opened again.</summary>
     /// <param name="why">The reason when it is broken, or null.</param>
     public void Close(string? why)
     {
@@ -198,7 +198,7 @@ internal sealed class LocalEvidenceLog(MainDatabase database, SharedLog shared, 
         return false;
     }
 
-    // Said in words: a pooled connection keeps its session, and the session the lock.
+    // The lock is released explicitly, because a pooled connection keeps its session, and the session keeps the lock.
     private void ReleaseDatabase()
     {
         using var connection = Interlocked.Exchange(ref _writer, null);

@@ -2,7 +2,8 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>Whether the evidence log takes entries. A broken one stops nobody's work: its entries wait in the database until a person has looked.</summary>
+/// <summary>Whether the evidence log accepts entries. A broken log stops nobody's work: its entries wait in the database until a person has
+/// investigated.</summary>
 internal sealed class LogCheck(LocalEvidenceLog evidenceLog) : IHealthCheck
 {
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken ct = default) =>

@@ -3,15 +3,15 @@ using Qingjian.Platform.Core.Http;
 
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>The public face of the log: anybody may hold us to what we signed. Entries hold ids and digests, no personal data. Only what
-/// a checkpoint covers is shown.</summary>
+/// <summary>The public endpoints of the log, by which anybody can verify what we signed. Entries hold ids and digests, no personal data. Only what a checkpoint
+/// covers is shown.</summary>
 internal static class LogEndpoints
 {
     /// <summary>A proof with the sizes it is for; hashes in base64, lowest first.</summary>
     [StableSchema("InclusionProof")]
     internal sealed record InclusionView(long Index, long Size, IReadOnlyList<string> Hashes);
 
-    /// <summary>A proof that the log of one size begins the log of another.</summary>
+    /// <summary>A proof that the log of one size is a prefix of the log of another.</summary>
     [StableSchema("ConsistencyProof")]
     internal sealed record ConsistencyView(long Old, long New, IReadOnlyList<string> Hashes);
 

@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>What a waiting row looks like in the log. A function of the row alone: the same row always gives the same bytes.</summary>
+/// <summary>Converts a queued row to its log entry. The result depends on the row alone: the same row always gives the same bytes.</summary>
 internal static class LogEntries
 {
     public static EvidenceEntry Of(EvidenceRow row) =>

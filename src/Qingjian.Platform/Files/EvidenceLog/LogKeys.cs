@@ -13,7 +13,7 @@ internal sealed class LogKeys(IKeyShelf shelf)
     private const int SeedBytes = 32;
     private static readonly TimeSpan BothSign = TimeSpan.FromDays(1);
 
-    /// <summary>The trees of the log with those who sign now and all who ever did.</summary>
+    /// <summary>The trees of the log, each with the keys that sign now and all keys that ever did.</summary>
     /// <exception cref="UnauthorizedAccessException">Others may read a key file.</exception>
     /// <exception cref="CryptographicException">A key file is damaged.</exception>
     public IReadOnlyList<LogTree> Trees(string origin, bool sm3, DateTimeOffset now)
@@ -30,7 +30,7 @@ internal sealed class LogKeys(IKeyShelf shelf)
     /// <summary>Whether there is no key at all.</summary>
     public bool AreMissing => Numbers().Count == 0;
 
-    /// <summary>Until when two keys sign; null when one does.</summary>
+    /// <summary>The time until which the old and the new key both sign; null when only one key signs.</summary>
     public DateTimeOffset? BothUntil(DateTimeOffset now) =>
         Numbers() is { Count: > 1 } numbers && Since(numbers.Max()) + BothSign is var until && until > now ? until : null;
 
@@ -43,10 +43,10 @@ internal sealed class LogKeys(IKeyShelf shelf)
         return signer.Key;
     }
 
-    /// <summary>What checks the signatures of a key; null for a kind that the house does not sign with.</summary>
+    /// <summary>The verifier for a key's signatures; null for a kind of key that this program does not sign with.</summary>
     public static INoteVerifier? VerifierOf(NoteKey key) => EcdsaP256Verifier.For(key) ?? (INoteVerifier?)Ed25519Verifier.For(key) ?? Sm2Verifier.For(key);
 
-    // The name a log was made with is kept beside its keys: a later change of the setting must not look like another log.
+    // The name that a log was created with is stored beside its keys, so that a later change of the setting does not look like another log.
     private string Origin(string wished)
     {
         if (!shelf.Names.Contains("origin"))
@@ -73,7 +73,7 @@ internal sealed class LogKeys(IKeyShelf shelf)
         );
     }
 
-    // The further keys follow from the first: one file holds all, and houses of before have them too.
+    // The further keys are derived from the first: one file holds all, and older installations have them too.
     private static byte[] Seed(string pem, string suite)
     {
         using var key = ECDsa.Create();

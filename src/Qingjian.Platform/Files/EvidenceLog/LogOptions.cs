@@ -6,15 +6,15 @@ namespace Qingjian.Platform.Files.EvidenceLog;
 /// <summary>The evidence log (configuration section <c>Evidence</c>).</summary>
 public sealed class LogOptions
 {
-    /// <summary>Name of this house's log, best its address: <c>env.example.gov.cn/qingjian/evidence</c>. Taken once, when the log is made;
-    /// a log cannot change its name.</summary>
+    /// <summary>Name of this installation's log, preferably its address: <c>env.example.gov.cn/qingjian/evidence</c>. Read once, when the log is created; a log
+    /// cannot change its name.</summary>
     [Required, RegularExpression(@"^[A-Za-z0-9.:_/-]{3,120}$", ErrorMessage = "Evidence:Origin 只能用字母、数字和 . : _ / -，3 至 120 位。")]
     public string Origin { get; set; } = "qingjian.localhost/evidence";
 
-    /// <summary>A second folder that keeps the last signed checkpoint, best on another disk; by default beside the log in the data folder.</summary>
+    /// <summary>A second folder that stores the last signed checkpoint, best on another disk; by default beside the log in the data folder.</summary>
     public string? SecondPlace { get; set; }
 
-    /// <summary>Longest time between growth and the next checkpoint.</summary>
+    /// <summary>The longest time between a new entry and the next checkpoint.</summary>
     [Range(typeof(TimeSpan), "00:00:01", "01:00:00")]
     public TimeSpan CheckpointEvery { get; set; } = TimeSpan.FromSeconds(60);
 
@@ -24,10 +24,10 @@ public sealed class LogOptions
     /// <summary>The second place that was chosen on the page.</summary>
     public string? ChosenPlace { get; set; }
 
-    /// <summary>The data folder for which it was chosen. A copy of the data in another folder must not write there too.</summary>
+    /// <summary>The data folder for which the second place was chosen. A copy of the data in another folder must not write there too.</summary>
     public string? ChosenFor { get; set; }
 
-    /// <summary><see cref="ChosenPlace"/> if it is this house's, whether it is there now or not; else null.</summary>
+    /// <summary><see cref="ChosenPlace"/> if it belongs to this installation, whether or not it exists now; otherwise null.</summary>
     public string? ChosenPlaceOf(MainDatabase database) =>
         ChosenFor == Path.TrimEndingDirectorySeparator(Path.GetFullPath(database.Folder)) && !database.Shared ? ChosenPlace : null;
 
@@ -37,6 +37,6 @@ public sealed class LogOptions
         : ChosenPlaceOf(database) is { } chosen && Directory.Exists(chosen) ? chosen
         : null;
 
-    // The given place belongs to the original until a restored copy is declared the real system.
+    // The configured place belongs to the original installation until a restored copy is declared the real system.
     internal string SecondPlaceOf(MainDatabase database) => (database.Restored.OnlyReads ? null : GivenPlaceOf(database)) ?? Path.Combine(database.Folder, "evidence-second");
 }

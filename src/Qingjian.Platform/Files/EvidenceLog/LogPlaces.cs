@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>Where contents stand in the evidence log.</summary>
+/// <summary>Finds the positions of contents in the evidence log.</summary>
 public sealed class LogPlaces
 {
     private readonly PlatformDb db;
@@ -10,7 +10,7 @@ public sealed class LogPlaces
     internal LogPlaces(PlatformDb db) => this.db = db;
 
     /// <summary>The index, from 0, of the first entry of an object with a plain digest, as <see cref="AuditRecord.AddEvidence(string, string, long)"/> entered it.</summary>
-    /// <param name="objectId">Id of the object of the act.</param>
+    /// <param name="objectId">Id of the action's object.</param>
     /// <param name="sha256">Lower-case hexadecimal SHA-256 of the content.</param>
     /// <param name="ct">Cancels.</param>
     /// <returns>Null while the sequencer has not taken the entry, and when there is none.</returns>

@@ -4,13 +4,13 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>Moves waiting rows into the log, in their order. First the log has them durably, then the rows are marked: a crash between
-/// the two is made good by <see cref="Reconcile"/>, which knows an entry again by its id.</summary>
+/// <summary>Moves waiting rows into the log, in their order. The log first stores them durably, then the rows are marked. A crash between the two is repaired
+/// by <see cref="Reconcile"/>, which recognises an entry by its id.</summary>
 internal sealed partial class MoveEntries(PlatformDb db, LocalEvidenceLog evidenceLog, ILogger<MoveEntries> log)
 {
     public const int Batch = 1000;
 
-    /// <summary>Brings rows and log in step after a start.</summary>
+    /// <summary>Reconciles the rows with the log after a start.</summary>
     public async Task Reconcile(CancellationToken ct)
     {
         var current = evidenceLog.InFolder!;
@@ -21,7 +21,7 @@ internal sealed partial class MoveEntries(PlatformDb db, LocalEvidenceLog eviden
         }
         await Rebuild(current, ct);
 
-        // Entries no row claims: written just before a crash.
+        // Entries that no row refers to were written just before a crash.
         var known = await db.Evidence.MaxAsync(r => r.LogIndex, ct) ?? -1;
         for (var from = known + 1; from < current.Size; from += Batch)
         {
@@ -37,8 +37,8 @@ internal sealed partial class MoveEntries(PlatformDb db, LocalEvidenceLog eviden
         }
     }
 
-    // Rows that claim a place behind the end: the log lost an unsigned tail, or its folder is another machine's. An entry is a function
-    // of its row, so in the order of their places they give the same log, byte for byte; from a gap on they wait again.
+    // Handles rows whose index is beyond the end of the log: the log lost an unsigned tail, or its folder is another machine's. An entry depends only on its
+    // row, so the rows in index order give the same log, byte for byte. Rows after a gap are queued again.
     private async Task Rebuild(TransparencyLog current, CancellationToken ct)
     {
         while (true)
@@ -60,7 +60,7 @@ internal sealed partial class MoveEntries(PlatformDb db, LocalEvidenceLog eviden
         }
     }
 
-    /// <summary>Moves what waits, up to one batch; returns how many rows it was, and whether a decision was among them.</summary>
+    /// <summary>Moves up to one batch of waiting rows. Returns how many were moved, and whether a decision was among them.</summary>
     public async Task<(int Moved, bool Decision)> MoveWaiting(CancellationToken ct)
     {
         var rows = await db.Evidence.AsNoTracking().Where(r => r.LogIndex == null).OrderBy(r => r.Position).Take(Batch).ToListAsync(ct);

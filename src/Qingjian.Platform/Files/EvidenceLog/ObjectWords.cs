@@ -1,6 +1,7 @@
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>Kinds of things in words, where things of all kinds stand together: what has a life brings its own word, the others are named here.</summary>
+/// <summary>Labels of entity types, for places where all types appear together: a type with a state machine brings its own label, the others are listed
+/// here.</summary>
 public sealed class ObjectWords(IEnumerable<KindWord> living)
 {
     private static readonly Dictionary<string, string> Lifeless = new()
@@ -59,7 +60,7 @@ public sealed class ObjectWords(IEnumerable<KindWord> living)
     public string Of(string type) => All.GetValueOrDefault(type, "其他");
 }
 
-/// <summary>The word of a kind that has a life.</summary>
-/// <param name="Type">As in trail and log, e.g. <c>order</c>.</param>
+/// <summary>The label of an entity type that has a state machine.</summary>
+/// <param name="Type">As in the audit log and the evidence log, e.g. <c>order</c>.</param>
 /// <param name="Word">Chinese word.</param>
 public sealed record KindWord(string Type, string Word);

@@ -7,9 +7,8 @@ using Qingjian.Platform.Messaging.Live;
 
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>The one writer of the evidence log: moves waiting entries in, and signs a checkpoint every minute when the log grew, at once
-/// for a decision. A second program on the same folder stands by until the first is gone.
-/// In a cluster the <see cref="SharedSequencer"/> does all this.</summary>
+/// <summary>The only writer of the evidence log. It moves waiting entries in, and signs a checkpoint every minute when the log grew, or at once for a decision.
+/// A second program on the same folder stands by until the first is gone. In a cluster the <see cref="SharedSequencer"/> does all this.</summary>
 internal sealed partial class Sequencer(
     LocalEvidenceLog evidenceLog,
     SharedSequencer shared,
@@ -19,13 +18,13 @@ internal sealed partial class Sequencer(
     ILogger<Sequencer> log
 ) : BackgroundService
 {
-    // A commit of this program rings; what another committed, and a checkpoint that falls due, is found by looking now and then.
+    // A commit of this program wakes the sequencer. Commits of other programs, and checkpoints that fall due, are found by polling.
     private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(5);
     private readonly SemaphoreSlim _rounds = new(1);
     private long? _keptHour;
 
-    /// <summary>Opens the log before the program serves, so that a key that others can read stops the start in words.</summary>
+    /// <summary>Opens the log before the program serves, so that a key that others can read stops the start with a clear message.</summary>
     public override async Task StartAsync(CancellationToken ct)
     {
         if (store.Shared)
@@ -171,7 +170,7 @@ internal sealed partial class Sequencer(
             }
             catch (Exception fault)
             {
-                // The disk or the database failed: nothing is taken for written. The log is opened anew and brought in step.
+                // The disk or the database failed, so nothing is assumed to be written. The log is reopened and reconciled.
                 Failed(log, fault);
                 evidenceLog.Close(null);
                 await Task.Delay(AfterFault, CancellationToken.None);

@@ -6,7 +6,8 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.EvidenceLog;
 
-/// <summary>Hands a bundle out: describes what belongs to it, enters the handing-out with the digests of description and index, and writes the zip.</summary>
+/// <summary>Exports a bundle: describes what belongs to it, enters the export into the log with the digests of description and index, and writes the
+/// zip.</summary>
 internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceLog evidenceLog, Sequencer sequencer, Custody custody, ObjectWords words) : IEvidenceBundles
 {
     private static readonly Refusal Waiting = Refusal.Of("evidence-waiting", "存证条目正在写入日志，请几秒后再试。");
@@ -27,7 +28,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
         var contents = await Contents(request, ct);
         var entries = rows.ConvertAll(row => (Row: row, File: RecordOf(row) ?? (row.Salt.Length == 0 ? contents.GetValueOrDefault(row.Sha256)?.File : null)));
         var keys = evidenceLog.Keys;
-        // In the area of the object: in that of a caller who sees all areas, the entry would open the object to everybody.
+        // The entry takes the area of the object. In the area of a caller who sees all areas, it would open the object to everybody.
         var beside = rows.FindLast(row => row.ObjectId == request.About.Id) ?? rows[^1];
         var audit = new AuditRecord("evidence.bundle", request.About.Type, request.About.Id, "下载证据包") { Area = (beside.Division, beside.EnterpriseId) };
         entries.AddRange(await HandOut(audit, await Describe(request, entries, contents, ct), keys, ct));
@@ -69,7 +70,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
         return [.. rows.OrderBy(static row => row.LogIndex)];
     }
 
-    // By digest: besides the file's own entry, that of the act that took the file in speaks of the same bytes.
+    // The contents are keyed by digest: besides the file's own entry, the entry of the action that attached the file refers to the same bytes.
     private async Task<Dictionary<string, Content>> Contents(BundleRequest request, CancellationToken ct)
     {
         var contents = new Dictionary<string, Content>(StringComparer.Ordinal);
@@ -79,7 +80,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
             contents.Add(placed.Sha256, new(new BundleFile(name, placed.Open) { Place = placed.Path }, new BundleNote(placed.Sha256, name, "文件", [])));
         }
         foreach (var file in await files.FindNamed([.. request.Files], ct))
-            // The original of an informant's photo tells where he stood. It is handed out once a case has taken it in.
+            // The original of an informant's photo reveals where he stood. It is handed out only once a case has taken it in.
             if (request.About.Type != "file" || InformantFile.BlanksOf(db, file.Id).Count == 0)
                 contents.TryAdd(
                     file.Sha256,
@@ -134,7 +135,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
         }
     }
 
-    // Description and index enter under an object of their own: later bundles tell of this handing-out and need not carry them.
+    // Description and index are entered under an object of their own, so that later bundles mention this export and need not carry them.
     private async Task<List<(EvidenceRow, BundleFile?)>> HandOut(AuditRecord audit, BundleDescription description, string keys, CancellationToken ct)
     {
         var (said, index) = (description.ToBytes(), BundleIndex.Of(description));
@@ -164,7 +165,7 @@ internal sealed class WriteBundle(PlatformDb db, FileStore files, LocalEvidenceL
         );
     }
 
-    // A signature that neither verifier can check could be changed unseen; it stays with the published checkpoint.
+    // Leaves out signatures that neither verifier can check, because they could be changed unnoticed. They stay in the published checkpoint.
     private static byte[] Checkable(SignedCheckpoint head, string keys)
     {
         var known = KeyRing.Read(keys)!;

@@ -11,8 +11,8 @@ internal sealed class ExportCall : IAsyncDisposable
     private readonly CancellationTokenSource cancellation = new();
     private readonly AsyncServiceScope scope;
 
-    /// <param name="outer">The request as it came.</param>
-    /// <param name="post">In which it came.</param>
+    /// <param name="outer">The original request.</param>
+    /// <param name="post">The post in which the request was made.</param>
     /// <param name="answer">Answers the inner request.</param>
     public ExportCall(HttpContext outer, string post, RequestDelegate answer)
     {
@@ -37,7 +37,7 @@ internal sealed class ExportCall : IAsyncDisposable
         return Answered.IsCompleted;
     }
 
-    /// <summary>Why the answer is no file, in Chinese; null where it is one.</summary>
+    /// <summary>Why the response is not a file, in Chinese; null if it is one.</summary>
     public async Task<string?> Failure()
     {
         await Answered;
@@ -47,7 +47,7 @@ internal sealed class ExportCall : IAsyncDisposable
         return (file.Length == 0 ? new() : await JsonSerializer.DeserializeAsync<InnerProblem>(file, JsonSerializerOptions.Web))!.Title;
     }
 
-    /// <summary>Hands the answer on, whether it is a file or a refusal.</summary>
+    /// <summary>Copies the response to the outer request, whether it is a file or a refusal.</summary>
     public async Task CopyTo(HttpContext outer)
     {
         await Answered;

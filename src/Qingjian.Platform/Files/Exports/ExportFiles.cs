@@ -2,7 +2,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Files.Exports;
 
-/// <summary>The files of finished exports. They lie among the parts of uploads, which every process reaches and no backup holds. They are encrypted,
+/// <summary>The files of finished exports. They are stored among the parts of uploads, which every process reaches and no backup includes. They are encrypted,
 /// because they may show what encrypted columns hold.</summary>
 internal sealed class ExportFiles(FileParts parts, DataKeys keys)
 {
@@ -20,7 +20,7 @@ internal sealed class ExportFiles(FileParts parts, DataKeys keys)
         }
     }
 
-    /// <summary>False before it is finished, and after a restore, which brings back the row alone.</summary>
+    /// <summary>False before the export is finished, and after a restore, which brings back only the row.</summary>
     public bool Has(KeptExport export) => export.Size is { } size && parts.Have(export.StoredAs).Count == PartsOf(size);
 
     public Stream Open(KeptExport export) =>

@@ -31,7 +31,7 @@ internal static class ExportsModule
         exports.MapDelete("/{id}", Delete).Requires(Permission.SignedIn).WithSummary("取消后台导出，或者删除它的文件");
     }
 
-    /// <summary>Those that the caller began in his present post, and whose time is not over.</summary>
+    /// <summary>The exports that the caller began in the current post and that have not expired.</summary>
     public static IQueryable<KeptExport> OwnExports(this PlatformDb db)
     {
         var (person, post, since) = (db.Caller.PersonId, KeptExport.PostOf(db.Caller), db.Now - KeptExport.KeptFor);
@@ -52,7 +52,7 @@ internal static class ExportsModule
         foreach (var export in exports)
             if (export is { Size: null, Failure: null } && !await leases.IsHeld(KeptExport.LeaseOf(export.Id), ct))
                 unheld.Add(export.Id);
-        // One may have given back its lease because it ended just now.
+        // An export may have released its lease because it has just ended, so the rows are read again.
         if (unheld.Count > 0)
             exports = await own.ToListAsync(ct);
         var hidden = exports.Count == 0 ? [] : await db.SealedFromCaller(ct);

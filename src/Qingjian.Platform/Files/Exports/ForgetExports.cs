@@ -3,7 +3,7 @@ using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Platform.Files.Exports;
 
-/// <summary>Deletes the exports whose time is over, with their files.</summary>
+/// <summary>Deletes the expired exports with their files.</summary>
 [Job("清除过期的导出文件")]
 internal sealed class ForgetExports(PlatformDb db, ExportFiles files) : IRecurringJob
 {

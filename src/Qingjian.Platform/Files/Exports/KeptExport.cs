@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Files.Exports;
 /// <summary>An export that went on in the background. It has ended when it has a size or a failure.</summary>
 internal sealed class KeptExport
 {
-    /// <summary>It is handed out for so long after it began.</summary>
+    /// <summary>How long after its start an export can be downloaded.</summary>
     public static readonly TimeSpan KeptFor = TimeSpan.FromHours(24);
 
     public required string Id { get; init; }
@@ -22,7 +22,7 @@ internal sealed class KeptExport
     public int Done { get; init; }
     public int? Total { get; init; }
 
-    /// <summary>Name of its file's parts. No caller learns it, so no upload can be given the same.</summary>
+    /// <summary>The name of the file's parts. No caller learns it, so no upload can be given the same name.</summary>
     public required string StoredAs { get; init; }
     public string? FileName { get; init; }
     public string? MediaType { get; init; }
@@ -38,13 +38,13 @@ internal sealed class KeptExport
                 .Order(StringComparer.Ordinal)
         );
 
-    /// <summary>Whether it may show one of the cases that are sealed from the person now.</summary>
+    /// <summary>Whether the export may contain a case that is sealed from the person now and was not when it began.</summary>
     public bool MayShow(IEnumerable<string> sealedCases) => sealedCases.Except(SealedCases.Split(',')).Any();
 
-    /// <summary>The lease that the process holds which works on it.</summary>
+    /// <summary>The name of the lease held by the process that works on an export.</summary>
     public static string LeaseOf(string id) => $"export {id}";
 
-    /// <param name="lost">Why it will give no file, although no failure is stored.</param>
+    /// <param name="lost">Why the export will give no file, although no failure is stored.</param>
     public ExportView View(string? lost = null) =>
         new(
             Id,

@@ -20,7 +20,7 @@ internal static class PreferBackground
         // The session may have changed its post between the outer request and the inner one.
         if (http.Features.Get<ExportCall>() is { } call)
             return call.Post == KeptExport.PostOf(caller) ? next(http) : Refusal.Of("post-changed", "您刚切换了岗位，请重新导出。").WithStatus(409).ExecuteAsync(http);
-        // The key of another system has no list of exports.
+        // The API key of another system has no list of exports.
         return caller is { Role: not null, Granted: null } ? Answer(http, caller, wait) : next(http);
     }
 
@@ -28,7 +28,7 @@ internal static class PreferBackground
     {
         var services = http.RequestServices;
         var call = new ExportCall(http, KeptExport.PostOf(caller), services.GetRequiredService<InnerCalls>().Send);
-        // A tab that is closed meanwhile does not end it.
+        // Closing the browser tab meanwhile does not end the export.
         if (wait > TimeSpan.Zero && await call.EndsWithin(wait, CancellationToken.None))
         {
             await using (call)
@@ -45,7 +45,7 @@ internal static class PreferBackground
             await why.WithStatus(StatusCodes.Status429TooManyRequests).ExecuteAsync(http);
     }
 
-    // Null unless it is such a request.
+    // Null unless the request is an export that prefers an asynchronous response.
     private static TimeSpan? WaitOf(HttpRequest request)
     {
         if (!HttpMethods.IsGet(request.Method) || request.Path.Value?.EndsWith("/export", StringComparison.OrdinalIgnoreCase) != true)

@@ -22,7 +22,7 @@ internal sealed class RunningExports(
     private static readonly TimeSpan ReportEvery = TimeSpan.FromSeconds(1);
     private readonly ConcurrentDictionary<string, Task> running = [];
 
-    /// <summary>Completes when those that are running now have ended.</summary>
+    /// <summary>Completes when the exports that are running now have ended.</summary>
     public Task Ended => Task.WhenAll(running.Values);
 
     public Task StartAsync(CancellationToken ct) => Task.CompletedTask;
@@ -94,7 +94,7 @@ internal sealed class RunningExports(
         }
     }
 
-    // A row that is left without an end and without its lease is shown as interrupted.
+    // A row that has neither ended nor has a lease is shown as interrupted.
     private async Task Follow(KeptExport export, ExportCall call, List<Lease> held)
     {
         using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(program.ApplicationStopping, held[^1].Lost);
@@ -105,7 +105,7 @@ internal sealed class RunningExports(
             for (var ended = false; !ended; )
             {
                 ended = await call.EndsWithin(ReportEvery, cancellation.Token);
-                // Whoever cancels it, in whatever process, deletes the row.
+                // Cancelling an export, in whatever process, deletes its row.
                 try
                 {
                     if (await Report(row, call, cancellation.Token) == 0)

@@ -4,14 +4,14 @@ using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Platform.Files.Media;
 
-/// <summary>Officers are told that what nobody marked is deleted after a day. That has to hold also where the media server no longer runs.
-/// Recordings go sooner when they are too large or the disk runs low.</summary>
+/// <summary>Officers are told that unmarked recordings are deleted after a day. This job ensures that even when the media server no longer runs. Recordings are
+/// deleted sooner when they are too large or the disk runs low.</summary>
 [Job("删除过期的连线录像", InEach = NodeRoles.Web | NodeRoles.Worker)]
 internal sealed class EraseCallRecordings(MediaProcess process, TimeProvider clock) : IRecurringJob
 {
     private const long MaxBytes = 20L << 30;
 
-    // They give way after the recordings of cameras, and before uploads and backups are refused.
+    // Call recordings are deleted for space after camera recordings, and before uploads and backups are refused.
     private const int Reserves = 2;
 
     // The clip of a fresh mark has yet to be cut from these minutes.

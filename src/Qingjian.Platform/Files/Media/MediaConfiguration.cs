@@ -7,8 +7,8 @@ internal static class MediaConfiguration
 {
     public const string User = "qingjian";
 
-    /// <summary>The variables that switch the other protocols off. A release refuses a file that names one that it lacks, but ignores such a variable. Its
-    /// version cannot decide, because some builds call themselves 0.0.0.</summary>
+    /// <summary>The environment variables that switch the other protocols off. MediaMTX refuses a file that names a protocol it lacks, but ignores such a
+    /// variable. The version number is no guide, because some builds report 0.0.0.</summary>
     public static readonly string[] Unused = ["MTX_RTSP", "MTX_RTMP", "MTX_HLS", "MTX_SRT", "MTX_MOQ"];
 
     /// <summary>Servers that are on and not used, with their addresses. Each has a switch, and addresses that begin with its name.</summary>

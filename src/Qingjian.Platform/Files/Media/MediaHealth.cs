@@ -3,7 +3,7 @@ using Qingjian.Platform.Operations.Health;
 
 namespace Qingjian.Platform.Files.Media;
 
-/// <summary>Whether this process reaches the media server. An installation that does without it has no such part.</summary>
+/// <summary>Reports whether this process can reach the media server. An installation without a media server has no such health part.</summary>
 internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer server, MediaConnection connection, MediaProcess process, Node node)
     : IHealthSource
 {
@@ -45,12 +45,12 @@ internal sealed class MediaHealth(IOptions<MediaOptions> options, MediaServer se
         }
         catch (MediaServerException)
         {
-            // It has just stopped, which the next look reports.
+            // The media server has just stopped, which the next health check reports.
             return "";
         }
     }
 
-    /// <summary>What the administrator has to do; null while it runs or is switched off.</summary>
+    /// <summary>What the administrator has to do; null while the media server runs or is switched off.</summary>
     public async Task<string?> Advice(CancellationToken ct)
     {
         var set = options.Value;

@@ -26,7 +26,7 @@ public sealed record MediaOptions
     /// <summary>The first of three ports on that address, which only Qingjian calls: control, playback and signalling.</summary>
     public int ControlPort { get; set; } = 9995;
 
-    /// <summary>What Qingjian signs in with on those ports. A process that serves alone makes one up if this is empty.</summary>
+    /// <summary>The password with which Qingjian signs in on the control ports. A standalone process generates one if this is empty.</summary>
     public string Password { get; set; } = "";
 
     internal string[] HostList => Hosts.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);

@@ -81,7 +81,7 @@ internal sealed partial class MediaProcess(
         };
         if (OperatingSystem.IsLinux())
             start.KillOnParentExit = true;
-        // It needs none of this process's secrets, and a variable MTX_… would override the file. Recordings are named by the time.
+        // The media server needs none of this process's secrets, and a variable MTX_… would override the file. Recordings are named by the time.
         start.Environment.Clear();
         start.Environment["TZ"] = "UTC";
         foreach (var protocol in MediaConfiguration.Unused)
@@ -127,13 +127,13 @@ internal sealed partial class MediaProcess(
         await foreach (var line in child.ReadAllLinesAsync())
         {
             var parts = LogLine().Match(Address().Replace(line.Content, "…")).Groups;
-            // The errors of its HTTP interfaces, whose lines begin with the interface's name, are answered to the caller.
+            // Errors of the media server's HTTP interfaces, whose lines begin with the interface's name, are returned to the caller.
             if (parts["level"].Value != "WAR" && (parts["path"].Success || !parts["text"].Value.StartsWith('[')))
                 Note(parts["path"].Value, parts["text"].Value);
         }
     }
 
-    // A camera that is switched off fails in the same words every five seconds.
+    // Logs a fault only when it changes: a camera that is switched off gives the same error every five seconds.
     private void Note(string path, string text)
     {
         if (LastFault(path) != text)

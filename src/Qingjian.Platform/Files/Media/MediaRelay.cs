@@ -12,7 +12,7 @@ namespace Qingjian.Platform.Files.Media;
 public sealed record MediaOffer(string? Sdp = null, string? Session = null);
 
 /// <summary>An open WebRTC session.</summary>
-/// <param name="Session">To renew it by.</param>
+/// <param name="Session">The id by which the session is renewed.</param>
 /// <param name="Sdp">The media server's answer; null at a renewal.</param>
 public sealed record MediaAnswer(string Session, string? Sdp);
 
@@ -31,7 +31,7 @@ public sealed class MediaRelay
 
     private static Refusal Unreadable => Refusal.Of("media-offer", "没能建立视频连接。请刷新页面再试，或者换用新版浏览器。");
 
-    /// <summary>Lets the caller receive a stream. The act is audited when a session opens, and not at its renewals.</summary>
+    /// <summary>Lets the caller receive a stream. The action is audited when a session opens, and not at its renewals.</summary>
     public Task<Outcome<MediaAnswer>> Watch(string path, MediaOffer offer, AuditRecord audit, CancellationToken ct) =>
         Pass("whep", path, offer, audit, ct);
 

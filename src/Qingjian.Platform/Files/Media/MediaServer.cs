@@ -10,7 +10,7 @@ public sealed record PulledStream(string Source, bool OnDemand, TimeSpan? Record
 
 /// <summary>The state of a stream.</summary>
 /// <param name="Name">Its path.</param>
-/// <param name="Ready">It is arriving.</param>
+/// <param name="Ready">Whether the stream is arriving.</param>
 /// <param name="Tracks">Its codecs, such as H264.</param>
 /// <param name="BytesReceived">Since it last began to arrive.</param>
 public sealed record MediaStream(string Name, bool Ready, IReadOnlyList<string> Tracks, long BytesReceived);
@@ -28,7 +28,7 @@ public sealed class MediaServer
     internal MediaServer(IOptions<MediaOptions> options, MediaConnection connection, MediaProcess process) =>
         (this.options, this.connection, this.process) = (options, connection, process);
 
-    /// <summary>Whether the installation uses it.</summary>
+    /// <summary>Whether the installation uses the media server.</summary>
     public bool Enabled => options.Value.Enabled;
 
     /// <summary>The folder that has one folder of recordings for each path; null unless this process runs the media server.</summary>
@@ -47,7 +47,7 @@ public sealed class MediaServer
         }
     }
 
-    /// <summary>Has a stream fetched until the media server restarts. Repeating the same call does not interrupt it.</summary>
+    /// <summary>Makes the media server fetch a stream until it restarts. Repeating the same call does not interrupt the stream.</summary>
     public async Task Pull(string path, PulledStream stream, CancellationToken ct)
     {
         var settings = new
@@ -67,14 +67,14 @@ public sealed class MediaServer
     public Task Drop(string path, CancellationToken ct) =>
         connection.Control(HttpMethod.Delete, $"config/paths/delete/{Uri.EscapeDataString(path)}", null, ct);
 
-    /// <summary>The paths that it has been told to fetch.</summary>
+    /// <summary>The paths that the media server is configured to fetch.</summary>
     public async Task<IReadOnlyList<string>> Pulled(CancellationToken ct) =>
         [.. (await connection.List<Configured>("config/paths", ct)).Where(path => path.Source != "publisher").Select(path => path.Name)];
 
-    /// <summary>All streams, fetched or sent to it.</summary>
+    /// <summary>All streams that the media server fetches or receives.</summary>
     public Task<IReadOnlyList<MediaStream>> Streams(CancellationToken ct) => connection.List<MediaStream>("paths", ct);
 
-    /// <summary>The last error that it logged for a path, in English. Only the process that runs it knows.</summary>
+    /// <summary>The last error that the media server logged for a path, in English. Known only in the process that runs the server.</summary>
     public string? LastFault(string path) => process.LastFault(path);
 
     /// <summary>What is recorded of a path between two instants.</summary>

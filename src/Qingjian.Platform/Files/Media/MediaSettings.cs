@@ -12,7 +12,7 @@ internal static class MediaSettings
     public static readonly SettingGroup Group = new("media", "视频服务", "Media:Enabled", "Media:Port", "Media:Hosts", "Media:Machine", "Media:Password");
 
     /// <param name="Machine">Null unless the installation is a cluster.</param>
-    /// <param name="Advice">Why it does not run although it is enabled.</param>
+    /// <param name="Advice">Why the media server does not run although it is enabled.</param>
     internal sealed record View(SettingState State, bool Enabled, int Port, string Hosts, string? Machine, string? Advice);
 
     /// <param name="Hosts">Names or addresses at which phones reach the port, separated by commas.</param>
@@ -59,7 +59,7 @@ internal static class MediaSettings
                 ["Media:Hosts"] = string.Join(',', hosts),
                 ["Media:Machine"] = $"{machine}",
             },
-            // Always a new one: a machine that is named by mistake must not learn the password of the running server.
+            // The password is always new: a machine that is named by mistake must not learn the password of the running server.
             Secrets = { ["Media:Password"] = MediaConnection.NewPassword() },
         };
         return await settingsStore.Save(Group, change, ct);

@@ -4,9 +4,9 @@ namespace Qingjian.Platform.Files.Media;
 public static class RecordingFiles
 {
     /// <summary>Deletes files, the oldest first, until one may stay.</summary>
-    /// <param name="folder">It has one folder for each path.</param>
+    /// <param name="folder">Contains one folder for each path.</param>
     /// <param name="prefix">Only the paths that begin with it count.</param>
-    /// <param name="stays">Is given when the oldest file was written, and the bytes of all that are left.</param>
+    /// <param name="stays">Decides from the write time of the oldest file and the total bytes of the remaining files.</param>
     public static void Trim(string folder, string prefix, Func<DateTimeOffset, long, bool> stays)
     {
         var files = new DirectoryInfo(folder)

@@ -4,22 +4,23 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.PublicUpload;
 
-/// <summary>Counts the bytes that strangers upload in a day, by address and in all. The counts lie in the database, so all processes share them.</summary>
+/// <summary>Counts the bytes that anonymous users upload in a day, by address and in total. The counts are stored in the database, so all processes share
+/// them.</summary>
 internal sealed class PublicUploadBudget(MainDatabase database, IOptions<PublicUploadOptions> options, TimeProvider clock)
 {
     private const string All = "all";
 
-    /// <summary>Bytes that are set aside for an upload on its way.</summary>
+    /// <summary>Bytes reserved for an upload in progress.</summary>
     public sealed record Claim(string Day, string Network, long Bytes);
 
     private string Day => BeijingTime.DayOf(clock.GetUtcNow()).ToString("O", CultureInfo.InvariantCulture);
 
     public Task<long> Today(CancellationToken ct) => Used(Day, All, ct);
 
-    /// <summary>Null when the day's budget does not have them.</summary>
-    /// <param name="address">Of the sender.</param>
-    /// <param name="bytes">Length of the upload; null where it is not told, which claims what is left.</param>
-    /// <param name="max">What the route takes.</param>
+    /// <summary>Reserves bytes for an upload; null when the day's budget is insufficient.</summary>
+    /// <param name="address">The sender's address.</param>
+    /// <param name="bytes">Length of the upload; null if unknown, which claims the remaining budget.</param>
+    /// <param name="max">The size limit of the route.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<Claim?> Take(IPAddress? address, long? bytes, long max, CancellationToken ct)
     {

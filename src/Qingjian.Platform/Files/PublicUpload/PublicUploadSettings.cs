@@ -9,10 +9,10 @@ namespace Qingjian.Platform.Files.PublicUpload;
 /// <summary>What people who are not signed in may upload (configuration section <c>PublicUploads</c>).</summary>
 public sealed class PublicUploadOptions
 {
-    /// <summary>From one address in a Beijing day.</summary>
+    /// <summary>The limit for one address in a Beijing day.</summary>
     public int AddressMegabytes { get; set; } = 300;
 
-    /// <summary>From all together in a day; nought takes no files.</summary>
+    /// <summary>The limit for all addresses together in a day; 0 refuses all files.</summary>
     public int DailyMegabytes { get; set; } = 2000;
 
     /// <summary>Days for which the files of a declined complaint are kept.</summary>
@@ -27,8 +27,8 @@ internal static class PublicUploadSettings
         MaxDays = 3650;
     private static readonly SettingGroup Group = new("public-uploads", "公众上传", Section);
 
-    /// <param name="TodayBytes">What has come today.</param>
-    /// <param name="HasRoom">The disk has room for their files.</param>
+    /// <param name="TodayBytes">Bytes uploaded today.</param>
+    /// <param name="HasRoom">Whether the disk has room for public uploads.</param>
     internal sealed record View(SettingState State, int AddressMegabytes, int DailyMegabytes, int DeclinedDays, long TodayBytes, bool HasRoom);
 
     internal sealed record Choice(long Version, int AddressMegabytes, int DailyMegabytes, int DeclinedDays);

@@ -4,7 +4,7 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Platform.Files.PublicUpload;
 
-/// <summary>The files that strangers uploaded: the only ones that are ever removed. The evidence log keeps that each came, and that it went.</summary>
+/// <summary>The files that anonymous users uploaded: the only files that are ever removed. The evidence log records each upload and each removal.</summary>
 public sealed class PublicUploads
 {
     // A backup copies log and rows first and contents last, so a content outlasts its row by longer than any backup takes.
@@ -27,7 +27,7 @@ public sealed class PublicUploads
         return database.Execute("INSERT INTO platform_stranger_file (id, sha256, unwanted) VALUES (@p0, @p1, 0)", ct, file.Id, file.Sha256);
     }
 
-    /// <summary>Those among some files that may be removed: a stranger sent them, and nothing has taken them in as evidence.</summary>
+    /// <summary>Lists which of the given files may be removed: an anonymous user sent them, and they have not been entered as evidence.</summary>
     public async Task<List<string>> Removable(IEnumerable<string> ids, CancellationToken ct)
     {
         var found = new List<string>();
@@ -37,14 +37,14 @@ public sealed class PublicUploads
         return found;
     }
 
-    /// <summary>Has the next <see cref="Sweep"/> remove files, unless something names them then.</summary>
+    /// <summary>Marks files for removal by the next <see cref="Sweep"/>, unless something refers to them by then.</summary>
     public async Task GiveUp(IEnumerable<string> ids, CancellationToken ct)
     {
         foreach (var id in ids)
             await database.Execute("UPDATE platform_stranger_file SET unwanted = 1 WHERE id = @p0", ct, id);
     }
 
-    /// <summary>Removes what was given up; in a scope of the house. It may be cut off anywhere, and goes on the next time.</summary>
+    /// <summary>Removes abandoned uploads; call it in a scope of the system user. It may be interrupted anywhere, and continues the next time.</summary>
     public async Task Sweep(CancellationToken ct)
     {
         const string unwanted = "SELECT id, sha256 FROM platform_stranger_file WHERE unwanted = 1";
@@ -60,7 +60,7 @@ public sealed class PublicUploads
                 db.Remove(file);
                 await db.Commit(new AuditRecord("file.remove", "file", id, $"删除公众上传的文件 {file.Name}").AddEvidence(EntryTypes.CaseStep, sha256, file.Size), ct);
             }
-            // Until the log says that it was removed, a check would miss the content.
+            // Until the log records the removal, a check would report the content as missing.
             if (!await WasRemovedLongAgo(id, ct))
                 continue;
             await DropContent(sha256, ct);

@@ -5,7 +5,8 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.PublicUpload;
 
-/// <summary>Before a form with files is read: the disk has room for it above the reserve, and a stranger's is within the day's budget.</summary>
+/// <summary>Checks, before a form with files is read, that the disk has room for it above the reserve and that an anonymous upload is within the day's
+/// budget.</summary>
 internal static class UploadRoom
 {
     private const string Stands = "投诉已经收到，照常办理。请保留原件，";
@@ -23,7 +24,7 @@ internal static class UploadRoom
         }
         var stranger = http.GetEndpoint()!.Metadata.GetMetadata<AccessRule>()?.Permission is null;
         var (length, reserves) = (http.Request.ContentLength ?? 0, stranger ? DiskReserve.TimesForStrangers : 1);
-        // The form waits among the temporary files until it is stored.
+        // The form is buffered in a temporary file until it is stored.
         var room =
             DiskReserve.HasRoom(http.RequestServices.GetRequiredService<MainDatabase>().Folder, length, reserves)
             && DiskReserve.HasRoom(Path.GetTempPath(), length);

@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Files.Shapes;
 /// <summary>The geometry objects of the ArcGIS REST interface, which its programs also save as files.</summary>
 internal static class ArcGisShapes
 {
-    /// <summary>Null for what is no such object.</summary>
+    /// <summary>Reads an ArcGIS geometry object; null if the JSON is not one.</summary>
     public static Geometry? GeometryOf(JsonElement shape)
     {
         var make = ClosingFactory.Instance;
@@ -17,7 +17,7 @@ internal static class ArcGisShapes
             : null;
     }
 
-    /// <summary>What a set of features or a geometry declares; null where it declares nothing.</summary>
+    /// <summary>The coordinate system that a feature set or a geometry declares; null if it declares none.</summary>
     public static CoordinateSystem? SystemOf(JsonElement holder) =>
         JsonShapes.Member(holder, "spatialReference") is not { } said ? null
         : (JsonShapes.Member(said, "latestWkid") ?? JsonShapes.Member(said, "wkid")) is { } number ? CoordinateSystem.Named(number.ToString())

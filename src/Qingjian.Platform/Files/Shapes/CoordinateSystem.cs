@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Files.Shapes;
 
 /// <summary>What a map file says of its coordinates, and how they become degrees. CGCS2000 and WGS-84 count as the same. Other datums are refused: their
 /// conversion needs local parameters that are not public.</summary>
-/// <param name="Words">Its name for people.</param>
+/// <param name="Words">The display name.</param>
 /// <param name="DatumIsKnown">See <see cref="ShapeLayer"/>.</param>
 /// <param name="Unproject">Null where the coordinates are degrees already.</param>
 internal sealed partial record CoordinateSystem(string Words, bool DatumIsKnown, Func<double, double, Coordinates>? Unproject = null)
@@ -21,7 +21,7 @@ internal sealed partial record CoordinateSystem(string Words, bool DatumIsKnown,
     private static readonly CoordinateSystem Wgs84 = new("WGS-84经纬度", false);
     private static readonly CoordinateSystem WebMercator = new("Web墨卡托投影", false, Projections.FromWebMercator);
 
-    /// <summary>By a name that ends in its EPSG number, such as <c>urn:ogc:def:crs:EPSG::4490</c>.</summary>
+    /// <summary>Finds the system by a name that ends in its EPSG number, such as <c>urn:ogc:def:crs:EPSG::4490</c>.</summary>
     public static CoordinateSystem Named(string name) =>
         (LastNumber().Match(name) is { Success: true } found ? int.Parse(found.ValueSpan, CultureInfo.InvariantCulture) : 0) switch
         {
@@ -39,7 +39,8 @@ internal sealed partial record CoordinateSystem(string Words, bool DatumIsKnown,
             _ => Other,
         };
 
-    /// <summary>By the well-known text of a .prj. The ellipsoid tells the datum, since programs spell its name in many ways.</summary>
+    /// <summary>Finds the system from the well-known text of a .prj. The ellipsoid identifies the datum, since programs spell the datum's name in many
+    /// ways.</summary>
     public static CoordinateSystem FromWkt(string text)
     {
         if (string.IsNullOrWhiteSpace(text))

@@ -3,13 +3,13 @@ using Coordinates = Qingjian.Vocabulary.Coordinates;
 
 namespace Qingjian.Platform.Files.Shapes;
 
-/// <summary>Corners as people list them: in decimal degrees, in minutes and seconds or in metres, with or without their numbers and heights. Semicolons and
-/// brackets part rings or lines, unless each of them holds one corner.</summary>
+/// <summary>Parses corners as people list them: in decimal degrees, in minutes and seconds or in metres, with or without their numbers and heights. Semicolons
+/// and brackets separate rings or lines, unless every separated part holds only one corner.</summary>
 internal static partial class CornerList
 {
     private const double HighestMetres = 9_000;
 
-    /// <summary>How many numbers a corner has, and whether the first of them counts the corners.</summary>
+    /// <summary>How many numbers a corner has, and whether the first is the corner's ordinal.</summary>
     private static readonly (int Size, bool Counted)[] Layouts = [(2, false), (3, true), (3, false), (4, true)];
 
     public static Geometry Read(string text, bool area)
@@ -40,7 +40,7 @@ internal static partial class CornerList
     {
         var found = Number().Matches(text);
         List<double> numbers = [.. found.Select(number => Value(number.Groups["number"].Value))];
-        // Where it is said which is which, the latitude may come first.
+        // If latitude and longitude are labelled, the latitude may come first.
         for (var at = 1; at < numbers.Count; at++)
             if (found[at - 1].Groups["north"].Success && found[at].Groups["east"].Success && found[0].Groups["north"].Success)
                 (numbers[at - 1], numbers[at], at) = (numbers[at], numbers[at - 1], at + 1);
@@ -67,7 +67,7 @@ internal static partial class CornerList
         }
         if (numbers.Count % 2 == 1)
             throw new ShapeException(Refusal.Of("shape-odd", $"共有{numbers.Count}个数，配不成对：有的点缺少经度或者纬度，或者夹有别的数字，请核对。"));
-        // Whoever converts them says which of them lies abroad.
+        // No layout fits. The code that converts these pairs reports which of them lies outside China.
         return [.. numbers.Chunk(2).Select(pair => new Coordinate(pair[0], pair[1]))];
     }
 
@@ -93,7 +93,7 @@ internal static partial class CornerList
     [GeneratedRegex(@"\||\n *\r?\n|[\])] *[\])]")]
     private static partial Regex Gap();
 
-    // J1, 拐点1, 1号, 1#, (1); the letter of E110.1 or X3741000 is none.
+    // Matches corner labels: J1, 拐点1, 1号, 1#, (1). The letter of E110.1 or X3741000 is not a label.
     [GeneratedRegex(@"(?<![A-Za-z0-9.])[A-DF-MO-WZ][A-Z]?[0-9]{1,4}(?![0-9.°度])|(点|地块)[0-9]{1,4}(?![0-9.°度])|(?<![0-9.])[0-9]{1,4}[号#]|\([0-9]{1,4}\)")]
     private static partial Regex Label();
 

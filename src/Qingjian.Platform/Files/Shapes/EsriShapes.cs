@@ -15,7 +15,7 @@ internal static class EsriShapes
     {
         var system = CoordinateSystem.FromWkt(prj is null ? "" : EncodedText.Read(prj) ?? "");
         CheckCounts(shp);
-        // The modes that mend shapes drop a whole ring that touches itself, as surveyed borders often do.
+        // The modes that repair shapes drop a whole ring that touches itself, as surveyed borders often do.
         using var geometries = Shp.OpenRead(new MemoryStream(shp), new() { GeometryBuilderMode = GeometryBuilderMode.IgnoreInvalidShapes });
         using var table = dbf is null ? null : new DbfReader(new MemoryStream(dbf), EncodingOf(dbf));
         List<Shape> shapes = [];
@@ -34,7 +34,8 @@ internal static class EsriShapes
         return system.ToDegrees(shapes);
     }
 
-    // The .cpg and the language byte are often missing or wrong, so the records themselves decide. Names of fields count where they hold no Chinese.
+    // The .cpg and the language byte are often missing or wrong, so the encoding is detected from the records. Field names are used when the records hold no
+    // Chinese.
     private static Encoding EncodingOf(byte[] dbf)
     {
         var head = BinaryPrimitives.ReadUInt16LittleEndian(dbf.AsSpan(8));

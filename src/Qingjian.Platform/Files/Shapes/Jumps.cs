@@ -3,8 +3,8 @@ namespace Qingjian.Platform.Files.Shapes;
 /// <summary>Finds the false fixes of a track: points that no journey reaches from the others.</summary>
 public static class Jumps
 {
-    /// <summary>The numbers of the points that are left out. The longest run of points that follow one another is trusted, so that a false first fix does not
-    /// spoil all others; from there each point has to be reached from the last one that was kept.</summary>
+    /// <summary>Returns the indexes of the points to leave out. The longest run of consecutively reachable points is trusted, so that a false first fix does
+    /// not spoil all others; from there each point must be reachable from the last point kept.</summary>
     /// <param name="count">Points, in order of time.</param>
     /// <param name="reaches">Whether a journey leads from an earlier point to a later one.</param>
     public static HashSet<int> Of(int count, Func<int, int, bool> reaches)

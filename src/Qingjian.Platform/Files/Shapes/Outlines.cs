@@ -14,16 +14,17 @@ public static class Outlines
     /// <summary>Most corners of one area or line.</summary>
     public const int MaxCorners = 200_000;
 
-    /// <summary>Most rings or lines of one.</summary>
+    /// <summary>Most rings or lines in one shape.</summary>
     internal const int MaxParts = 5_000;
 
-    /// <summary>Ends that lie this near meet: about a metre, in degrees.</summary>
+    /// <summary>Line ends within this distance are joined: about a metre, in degrees.</summary>
     private const double Meeting = 1e-5;
 
-    /// <summary>Whoever walks round an area stops this share of the way before his start.</summary>
+    /// <summary>A line counts as closed if its ends are at most this share of its length apart, since a person who walks round an area stops short of the
+    /// start.</summary>
     private const double OpenShare = 0.05;
 
-    /// <summary>Loops of a ring that hold less than this share of its area are slips of the surveyor's hand, and are mended.</summary>
+    /// <summary>Loops that hold less than this share of a ring's area are surveying errors, and are repaired.</summary>
     private const double LoopShare = 0.01;
 
     internal static Refusal TooLarge { get; } =
@@ -76,7 +77,7 @@ public static class Outlines
         static Coordinate[] Ends(LineString line) => [line.StartPoint.Coordinate, line.EndPoint.Coordinate];
     }
 
-    /// <summary>Polygons of rings that do not say which is a hole: one that lies within another is, and one within a hole is land again.</summary>
+    /// <summary>Builds polygons from rings that are not marked as holes: a ring inside another is a hole, and a ring inside a hole is land again.</summary>
     internal static MultiPolygon Nested(IEnumerable<Coordinate[]> rings)
     {
         var all = rings.Take(MaxParts + 1).Select(ring => ClosingFactory.Polygon([ring])).ToList();
@@ -112,7 +113,7 @@ public static class Outlines
         return [.. merger.GetMergedLineStrings().Cast<LineString>()];
     }
 
-    // To about a decimetre, as they are stored.
+    // Rounds the corners to about a decimetre, the precision at which they are stored.
     private static Outcome<Geometry> Rounded(Geometry geometry)
     {
         ArgumentNullException.ThrowIfNull(geometry);

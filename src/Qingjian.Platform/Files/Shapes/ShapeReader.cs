@@ -35,10 +35,10 @@ public static class ShapeReader
     /// <summary>The features of a file, or why it cannot be read.</summary>
     public static Outcome<ShapeLayer> Read(byte[] file) => InDegrees(ReadAsDrawn(file));
 
-    /// <summary>The same for GeoJSON or TopoJSON that came within a request.</summary>
+    /// <summary>Reads the features of GeoJSON or TopoJSON that came within a request.</summary>
     public static Outcome<ShapeLayer> Read(JsonElement json) => InDegrees(Guarded(() => JsonShapes.Read(json)));
 
-    /// <summary>The same, but metres of no declared projection are left as they are.</summary>
+    /// <summary>Reads the features of a file, but leaves metres without a declared projection unconverted.</summary>
     internal static Outcome<ShapeLayer> ReadAsDrawn(byte[] file) =>
         Guarded(() =>
             file switch
@@ -62,7 +62,7 @@ public static class ShapeReader
         text[..Math.Min(text.Length, 4_000)] is var head
         && (head.Contains("<kml", StringComparison.Ordinal) || head.Contains("<gpx", StringComparison.Ordinal));
 
-    /// <summary>Why a map file that begins with these bytes is not read; null where they say nothing against it.</summary>
+    /// <summary>Refuses a map file whose first bytes show an unsupported format; null otherwise.</summary>
     internal static Refusal? OtherMap(ReadOnlySpan<byte> head) =>
         head is [0, 0, 0x27, 0x0A, ..] ? Refusal.Of("shape-incomplete", "Shapefile 由几个文件组成。请把同名的 .shp、.dbf 和 .prj 一起压成一个 zip 再选择。")
         : head.StartsWith("SQLite format 3"u8) ? Database
@@ -84,7 +84,7 @@ public static class ShapeReader
         {
             return refused.Why;
         }
-        // The libraries promise no kind of exception for a broken file.
+        // The libraries may throw any kind of exception for a broken file.
         catch (Exception fault) when (fault is not OutOfMemoryException)
         {
             return Unreadable;

@@ -18,13 +18,13 @@ public sealed partial record ShapeText(Geometry Geometry, string How)
 
     private const double FalseEasting = 500_000;
 
-    /// <summary>Its metres bear no number of a zone, and no central meridian was named.</summary>
+    /// <summary>True if the metres contain no zone number and no central meridian was named.</summary>
     public bool LacksMeridian { get; private init; }
 
-    /// <summary>It was converted from metres, so that a wrong zone may have moved it far.</summary>
+    /// <summary>True if the shape was converted from metres, so a wrong zone may have moved it far.</summary>
     public bool WasProjected { get; private init; }
 
-    /// <summary>In degrees, for a central meridian that was found out otherwise.</summary>
+    /// <summary>Converts the shape to degrees, using a central meridian that the caller has determined.</summary>
     public ShapeText Around(double meridian) =>
         new(
             Geometry.Moved((east, north) => Projections.FromGaussKruger((east % 1e6) - FalseEasting, north, meridian)),
@@ -69,7 +69,7 @@ public sealed partial record ShapeText(Geometry Geometry, string How)
         {
             return refused.Why;
         }
-        // The library promises no kind of exception for a broken text.
+        // The library may throw any kind of exception for a broken text.
         catch (Exception fault) when (fault is not OutOfMemoryException)
         {
             return Broken;
@@ -131,7 +131,7 @@ public sealed partial record ShapeText(Geometry Geometry, string How)
             : read with { LacksMeridian = true };
     }
 
-    // The library stops after the first geometry of a text, and goes as deep as its brackets do.
+    // Splits the text first, because the library stops after the first geometry and does not limit the nesting of brackets.
     private static Geometry WellKnown(string text)
     {
         var (reader, found, depth, from) = (new WKTReader { FixStructure = true }, new List<Geometry>(), 0, 0);

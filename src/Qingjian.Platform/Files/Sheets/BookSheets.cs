@@ -13,7 +13,7 @@ internal static class BookSheets
         LastRow = 1 << 20,
         LastColumn = 1 << 14;
 
-    // Of all sheets together, the empty ones between values too: a few bytes may name a far cell.
+    // Most cells of all sheets together, including empty cells between values: a few bytes may name a distant cell.
     private const long MaxCells = 40_000_000;
 
     /// <summary>The visible sheets that hold anything. Formulas are never run: their last value is read.</summary>
@@ -24,7 +24,7 @@ internal static class BookSheets
         bool from1904;
         if (SheetKind.IsZip(content))
         {
-            // A small file may unpack to a flood: what it says of itself is added up first. No part is inflated beyond what it says.
+            // A small file may unpack to a huge size, so the declared sizes are added up first. No part is inflated beyond its declared size.
             using var zip = new ZipArchive(content, ZipArchiveMode.Read, leaveOpen: true);
             var unpacked = zip.Entries.Sum(part => (double)Math.Max(part.Length, part.CompressedLength));
             if (zip.Entries.Count > MaxParts || unpacked > SheetBudget.MaxUnpacked)
@@ -71,9 +71,9 @@ internal static class BookSheets
         }
     }
 
-    /// <param name="Rows">Up to the last that holds a value; below it cells are only formatted.</param>
-    /// <param name="Spoilt">Formulas that failed, and those a program wrote without their value: an office program works it out when it opens the file, a
-    /// reader finds nothing.</param>
+    /// <param name="Rows">The number of rows up to the last that holds a value; cells below it are only formatted.</param>
+    /// <param name="Spoilt">Formulas that failed, and formulas written without their value: an office program calculates the value when it opens the file, but
+    /// this reader finds nothing.</param>
     private sealed record Survey(int Rows, Dictionary<(int Row, int Column), string> Spoilt);
 
     private static Outcome<List<SheetRow>> Rows(IExcelDataReader book, Survey survey, ShownCell shown, SheetBudget budget)
@@ -96,7 +96,7 @@ internal static class BookSheets
         return rows;
     }
 
-    // Titles and headings stand there.
+    // The merged ranges of the top rows, where titles and headings are.
     private static List<MergedCells> MergedAtTop(CellRange[] merged) =>
         [
             .. merged
@@ -105,7 +105,8 @@ internal static class BookSheets
                 .Select(range => new MergedCells(range.FromRow + 1, range.FromColumn, range.ToRow - range.FromRow + 1, range.ToColumn - range.FromColumn + 1)),
         ];
 
-    // The library does not tell. Near the start of an xls stands the record Date1904, here with its flag set, and behind it CalcPrecision ([MS-XLS] 2.4).
+    // The library does not report the date system. Near the start of an xls is the record Date1904, here with its flag set, followed by CalcPrecision ([MS-XLS]
+    // 2.4).
     private static bool SaysFrom1904(Stream content)
     {
         var start = new byte[Math.Min(content.Length, 1 << 16)];
@@ -114,7 +115,7 @@ internal static class BookSheets
         return start.AsSpan().IndexOf((ReadOnlySpan<byte>)[0x22, 0, 2, 0, 1, 0, 0x0E, 0, 2, 0]) >= 0;
     }
 
-    // What is merged over several rows holds for each of them.
+    // Copies the value of a cell that is merged over several rows into each of those rows.
     private static void Spread(List<SheetRow> rows, CellRange[] merged, SheetBudget budget)
     {
         var tall = merged.Where(range => range.ToRow > range.FromRow && range.FromColumn < SheetReader.MaxColumns).ToList();
@@ -151,7 +152,7 @@ internal static class BookSheets
         {
             if (xml.Depth > PlainXml.MaxDepth)
                 throw new XmlException("Too deep.");
-            // Drop-down lists behind the cells have formulas too, which are no cell's.
+            // Drop-down lists after the cell data have formulas too, which belong to no cell.
             if (xml is { NodeType: XmlNodeType.EndElement, LocalName: "sheetData" })
             {
                 Close();

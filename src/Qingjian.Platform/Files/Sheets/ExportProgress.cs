@@ -9,10 +9,10 @@ public sealed class ExportProgress
     /// <summary>Title of the table; null until it is known.</summary>
     internal string? Title { get; set; }
 
-    /// <summary>Which rows, in words; null for all.</summary>
+    /// <summary>A description of which rows are exported; null for all.</summary>
     internal string? Scope { get; set; }
 
-    /// <summary>Rows that are written.</summary>
+    /// <summary>The number of rows written so far.</summary>
     internal int Done => done;
 
     /// <summary>Rows in all; null until they are counted.</summary>
@@ -22,7 +22,7 @@ public sealed class ExportProgress
         set => total = value ?? -1;
     }
 
-    /// <summary>The same rows, counted as they are taken.</summary>
+    /// <summary>Passes the rows through and counts them as they are enumerated.</summary>
     internal IEnumerable<T> Counting<T>(IEnumerable<T> rows, CancellationToken ct)
     {
         Total ??= (rows as IReadOnlyCollection<T>)?.Count;

@@ -18,7 +18,8 @@ public static class GeoSheets
     private const string Longitude = "经度",
         Latitude = "纬度";
 
-    /// <summary>A map file that is no plain text, such as a zipped Shapefile or KMZ, or one of which the reader of maps can say why it is not read.</summary>
+    /// <summary>Whether the content is a map file that is not plain text, such as a zipped Shapefile or KMZ, or a map format for which the shape reader has a
+    /// specific refusal.</summary>
     internal static bool IsMap(Stream content)
     {
         var head = new byte[32];
@@ -36,7 +37,7 @@ public static class GeoSheets
             return why == ShapeReader.Unreadable ? Refuse()
                 : why == ShapeReader.TooLarge ? SheetReader.TooLarge()
                 : why;
-        // Whoever reads an area or a line finds out the zone of its metres; the columns of a point take degrees alone.
+        // The reader of an area or a line determines the zone of its metres; the columns of a point accept only degrees.
         if (layer.InMetres && layer.Shapes.All(shape => shape.Geometry is null or Point))
             return ShapeReader.NoSystem;
         var rows = layer.Shapes.Select(Row).ToList();

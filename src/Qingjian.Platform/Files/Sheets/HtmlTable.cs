@@ -1,13 +1,13 @@
 namespace Qingjian.Platform.Files.Sheets;
 
-/// <summary>One table of a web page while its tags go by. Whatever is left open ends where the next thing of its kind begins, as in a browser.</summary>
+/// <summary>Builds one table of a web page as its tags are read. An unclosed element ends where the next of its kind begins, as in a browser.</summary>
 internal sealed class HtmlTable(SheetBudget budget)
 {
     private readonly List<SheetRow> rows = [];
     private readonly List<string> cells = [];
     private readonly StringBuilder text = new();
 
-    // What spans several rows, by column: it holds for each of them up to the last.
+    // Cells that span several rows, by column: the text applies to every row up to the last.
     private readonly Dictionary<int, (string Text, int Last)> hanging = [];
     private (int Across, int Down)? cell;
     private int number;

@@ -17,7 +17,7 @@ internal static class PageSheets
     public static List<SheetTable> Read(string text, SheetBudget budget) =>
         text.Contains(Book.NamespaceName, StringComparison.Ordinal) ? OfBook(text, budget) : OfPage(text, budget);
 
-    // Tag by tag: a tree of the page would be hundreds of times the size of the file, since a browser repeats all open formatting in every paragraph.
+    // Reads tag by tag: a tree of the page would be hundreds of times the size of the file, since a browser repeats all open formatting in every paragraph.
     private static List<SheetTable> OfPage(string text, SheetBudget budget)
     {
         var (tables, seen) = (new List<SheetTable>(), 0);
@@ -33,7 +33,7 @@ internal static class PageSheets
                     tokens.State = token.Name is "title" or "textarea" ? HtmlParseMode.RCData : HtmlParseMode.Rawtext;
                     break;
                 case (HtmlTokenType.StartTag, "table"):
-                    // Within a cell it shows that the table around it only lays out the page.
+                    // A table inside a cell shows that the outer table only lays out the page.
                     if (table is { InCell: false })
                         End();
                     table = new(budget);

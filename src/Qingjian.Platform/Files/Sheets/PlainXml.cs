@@ -2,8 +2,8 @@ using System.Xml;
 
 namespace Qingjian.Platform.Files.Sheets;
 
-/// <summary>XML that somebody uploaded: no DTD, and no deeper than an office program writes. The libraries walk a tree by recursion, and a stack that
-/// runs over ends the program.</summary>
+/// <summary>Limits for uploaded XML: no DTD, and no deeper than an office program writes. The libraries walk a tree by recursion, and a stack overflow ends the
+/// process.</summary>
 internal static class PlainXml
 {
     /// <summary>Most elements within one another.</summary>
@@ -11,8 +11,8 @@ internal static class PlainXml
 
     public static readonly XmlReaderSettings Settings = new() { DtdProcessing = DtdProcessing.Prohibit, CloseInput = true };
 
-    /// <summary>Reads it to its end and closes it.</summary>
-    /// <exception cref="XmlException">It is no such XML.</exception>
+    /// <summary>Reads the XML to its end and closes the reader.</summary>
+    /// <exception cref="XmlException">The XML is malformed or breaks these limits.</exception>
     public static void Demand(XmlReader xml)
     {
         using (xml)

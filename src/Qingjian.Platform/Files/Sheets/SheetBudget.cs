@@ -22,15 +22,15 @@ internal sealed class SheetBudget(long sent)
     public long Most { get; } = Math.Min(MaxUnpacked, Free + (Ratio * sent));
 
     /// <summary>Counts the text of one cell and hands it back.</summary>
-    /// <exception cref="SpentException">It is one too many.</exception>
-    /// <exception cref="CellTooLongException">It is too long by itself.</exception>
+    /// <exception cref="SpentException">The text exceeds the file's budget.</exception>
+    /// <exception cref="CellTooLongException">The text is too long for one cell.</exception>
     public string Text(string text) =>
         text.Length > SheetReader.LongestCell ? throw new CellTooLongException()
         : (letters += text.Length) <= Most ? text
         : throw new SpentException();
 
     /// <summary>Counts cells that are kept, the empty ones between others too.</summary>
-    /// <exception cref="SpentException">They are more than one full table has.</exception>
+    /// <exception cref="SpentException">There are more cells than one full table has.</exception>
     public void Cells(int count)
     {
         if ((cells += count) > (SheetReader.MaxLines + 1L) * SheetReader.MaxColumns)

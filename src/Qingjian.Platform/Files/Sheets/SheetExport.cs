@@ -3,7 +3,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.Sheets;
 
-/// <summary>Hands a list to a person as xlsx or csv: title row, scope, maker and date, then headings and rows.</summary>
+/// <summary>Exports a list as xlsx or csv: title row, scope, maker and date, then headings and rows.</summary>
 public static class SheetExport
 {
     // Characters. A wider sheet would be printed at less than half its size.
@@ -14,7 +14,7 @@ public static class SheetExport
 
     /// <summary>Writes the rows into a temporary file and answers with it.</summary>
     /// <param name="format"><c>csv</c>, or anything else for xlsx.</param>
-    /// <param name="head">What stands above.</param>
+    /// <param name="head">The title and note above the table.</param>
     /// <param name="columns">Columns in order.</param>
     /// <param name="rows">Rows, read as they are written.</param>
     public static FileStreamHttpResult Answer<T>(string? format, SheetHead head, IReadOnlyList<SheetColumn<T>> columns, IEnumerable<T> rows)

@@ -21,7 +21,7 @@ public static class SheetFiles
 
     private static readonly string[] Endings = [".xlsx", ".xls", ".xlsm", ".xlsb", ".et", ".csv", ".txt", ".htm", ".html"];
 
-    /// <summary>What systems and office programs leave in folders, and nobody means to send.</summary>
+    /// <summary>Whether a path is one of the files that operating systems and office programs leave in folders and nobody means to send.</summary>
     public static bool IsLitter(string path) =>
         path.Split('/', '\\').Any(part => part is "__MACOSX" or "Thumbs.db" or "desktop.ini" or ['.', not '.', ..] or ['~', '$', ..]);
 
@@ -59,7 +59,7 @@ public static class SheetFiles
             if (zip.GetEntry("[Content_Types].xml") is null && endings.Overlaps(Endings) && !endings.Overlaps([".shp", ".kml", ".geojson"]))
                 return zip;
         }
-        // The stream of an upload throws the second when a zip is shorter than the record at its end.
+        // An upload's stream throws ArgumentOutOfRangeException when a zip is shorter than its end record.
         catch (Exception fault) when (fault is InvalidDataException or ArgumentOutOfRangeException)
         { /* the reader of sheets says that the file is broken */
         }

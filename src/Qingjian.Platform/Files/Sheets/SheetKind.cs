@@ -2,7 +2,7 @@ using System.IO.Compression;
 
 namespace Qingjian.Platform.Files.Sheets;
 
-/// <summary>Tells what an uploaded file is by its first bytes, whatever its name says.</summary>
+/// <summary>Detects the kind of an uploaded file from its first bytes, whatever its name says.</summary>
 internal static class SheetKind
 {
     private static readonly (byte[] Head, string What)[] Others =
@@ -23,7 +23,7 @@ internal static class SheetKind
 
     public static bool IsBook(Stream content) => IsZip(content) || Head(content).AsSpan().StartsWith(OldOffice);
 
-    /// <summary>Why a file that is no table cannot be read; null when its first bytes say nothing against it.</summary>
+    /// <summary>Refuses a file that is not a table; null when its first bytes show no other format.</summary>
     public static Refusal? Strange(Stream content)
     {
         var head = Head(content);

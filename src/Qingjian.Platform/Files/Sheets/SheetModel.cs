@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Files.Sheets;
 /// <param name="Width">Width in characters.</param>
 public sealed record SheetColumn<T>(string Title, Func<T, object?> Value, double Width = 16);
 
-/// <summary>What stands above an exported list.</summary>
+/// <summary>The heading lines above an exported list.</summary>
 /// <param name="Title">Title, also the name of the file.</param>
 /// <param name="Scope">Which rows: area, filter, period; null when all.</param>
 /// <param name="MadeBy">Unit or person that made it.</param>
@@ -35,7 +35,7 @@ public enum CellLook
     /// <summary>Heading of a column that must be filled in.</summary>
     RequiredHead,
 
-    /// <summary>Wrong value: red ground.</summary>
+    /// <summary>Wrong value: red background.</summary>
     Wrong,
 }
 
@@ -46,10 +46,10 @@ public readonly record struct SheetCell(object? Value, CellLook Look = CellLook.
 /// <param name="Column">Column from 0.</param>
 /// <param name="FirstRow">First row, from 1.</param>
 /// <param name="Choices">Range with the allowed values, e.g. <c>选项!$A$1:$A$9</c>; null for none.</param>
-/// <param name="Hint">What belongs here.</param>
+/// <param name="Hint">Describes what to enter.</param>
 public sealed record CellRule(int Column, int FirstRow, string? Choices, string Hint)
 {
-    /// <summary>Other values are as good.</summary>
+    /// <summary>Whether values outside the list are accepted too.</summary>
     public bool Open { get; init; }
 }
 
@@ -64,19 +64,19 @@ public sealed record SheetPlan(string Name, IReadOnlyList<double> Widths)
     /// <summary>Columns that stay while scrolling.</summary>
     public int FrozenColumns { get; init; }
 
-    /// <summary>Rows (from 1) whose cells are one over the whole width.</summary>
+    /// <summary>Rows (from 1) whose cells are merged over the whole width.</summary>
     public IReadOnlyList<int> WideRows { get; init; } = [];
 
     /// <summary>Row of headings (from 1) by which the rows below can be filtered; null for none.</summary>
     public int? FilterRow { get; init; }
 
-    /// <summary>Rules of filling in.</summary>
+    /// <summary>Input rules for the cells.</summary>
     public IReadOnlyList<CellRule> Rules { get; init; } = [];
 
     /// <summary>Not shown.</summary>
     public bool Hidden { get; init; }
 
-    /// <summary>Printed on A4 across, shrunk to the width of one page.</summary>
+    /// <summary>Printed on A4 landscape, shrunk to the width of one page.</summary>
     public bool OnePageWide { get; init; }
 
     /// <summary>Drawn to the right of the columns; null for none.</summary>
@@ -93,7 +93,7 @@ public sealed record SheetChart(byte[] Xml, int Row);
 /// <param name="Rows">Rows that are not empty.</param>
 public sealed record SheetTable(string Name, IReadOnlyList<SheetRow> Rows)
 {
-    /// <summary>The merged cells among its first rows, where the file tells of them.</summary>
+    /// <summary>The merged cells among the first rows, if the file format records them.</summary>
     public IReadOnlyList<MergedCells> Merged { get; init; } = [];
 }
 

@@ -9,7 +9,7 @@ public static class SheetReader
     /// <summary>Most rows of one table.</summary>
     public const int MaxRows = 50_000;
 
-    // Headings and titles stand above the rows.
+    // Most lines of one table: the rows plus the titles and headings above them.
     internal const int MaxLines = MaxRows + 50;
 
     /// <summary>Most columns of one table; others are left out.</summary>
@@ -48,7 +48,7 @@ public static class SheetReader
         {
             return CellTooLong("文件中");
         }
-        // The libraries promise no kind of exception for a broken file: a cell outside any row gives a null reference.
+        // The libraries may throw any kind of exception for a broken file: a cell outside any row gives a null reference.
         catch (Exception fault) when (fault is not OutOfMemoryException)
         {
             return Refusal.Of("sheet-unreadable", "文件不是可以读取的 xlsx、xls 或 csv 表格，可能没有传完整。请用 Excel 或 WPS 打开另存为 xlsx 后再上传。");

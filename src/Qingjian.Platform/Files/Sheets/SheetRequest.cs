@@ -5,11 +5,11 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.Sheets;
 
-/// <summary>A list asked for as a table. Handing one out is always two things: the line in the trail, and the file.</summary>
-/// <param name="Trail">Where the export is remembered.</param>
+/// <summary>A list requested as a table. An export always has two parts: the audit log entry and the file.</summary>
+/// <param name="Trail">The audit trail that records the export.</param>
 /// <param name="Caller">Who asks.</param>
 /// <param name="Clock">When.</param>
-/// <param name="Progress">How far it has come.</param>
+/// <param name="Progress">The progress of the export.</param>
 /// <param name="Format"><c>csv</c>, or anything else for xlsx.</param>
 /// <param name="Columns">Keys of the columns on the page, in its order.</param>
 public sealed record SheetRequest(
@@ -21,16 +21,16 @@ public sealed record SheetRequest(
     string? Columns = null
 )
 {
-    /// <summary>Hands out rows that a list's own filter found.</summary>
+    /// <summary>Exports the rows that a list's own filter found.</summary>
     public Task<FileStreamHttpResult> Answer<T>(string title, ListQuery query, SheetColumns<T> columns, IEnumerable<T> rows, AuditRecord audit, CancellationToken ct) =>
         Answer(title, query.Scope, columns, rows, audit, ct);
 
-    /// <summary>Notes the act, then hands out the rows.</summary>
+    /// <summary>Writes the audit record, then returns the rows.</summary>
     /// <param name="title">Title of the table and name of the file.</param>
     /// <param name="scope">Which rows in words; null when all.</param>
     /// <param name="columns">Columns of the list.</param>
     /// <param name="rows">Rows in their order.</param>
-    /// <param name="audit">The line in the trail.</param>
+    /// <param name="audit">The record for the audit log.</param>
     /// <param name="ct">Ends waiting.</param>
     public async Task<FileStreamHttpResult> Answer<T>(
         string title,

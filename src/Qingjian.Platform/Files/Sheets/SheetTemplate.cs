@@ -16,10 +16,10 @@ public sealed record TemplateColumn(
     double Width = 18
 )
 {
-    /// <summary>What other lists call the column.</summary>
+    /// <summary>Alternative headings that other lists use for this column.</summary>
     public IReadOnlyList<string> Also { get; init; } = [];
 
-    /// <summary>Values to choose from where others are as good; <see cref="Choices"/> allows no others.</summary>
+    /// <summary>Suggested values; others are accepted too, unlike with <see cref="Choices"/>.</summary>
     public IReadOnlyList<string> Offers { get; init; } = [];
 
     /// <summary>Further words that may head a column of ticks, as each of <see cref="Offers"/> may.</summary>
@@ -33,14 +33,14 @@ public sealed record TemplateColumn(
     /// <summary>Units of which a person may choose one where the heading of a list names none.</summary>
     public IReadOnlyList<string> Units { get; init; } = [];
 
-    /// <summary>The highest figure that is possible in its own unit; null where there is no such bound.</summary>
+    /// <summary>The highest possible value, in the column's own unit; null if there is no upper bound.</summary>
     [System.Text.Json.Serialization.JsonIgnore]
     public decimal? Most { get; init; }
 
-    /// <summary>A table may lack it although it is required: the import then asks for it.</summary>
+    /// <summary>Whether a table may lack this required column; the import then asks the user for it.</summary>
     public bool Asked { get; init; }
 
-    /// <summary>Only tables of other systems have it, so an empty template leaves it out.</summary>
+    /// <summary>Whether only tables from other systems have this column, so that an empty template leaves it out.</summary>
     public bool Rare { get; init; }
 }
 

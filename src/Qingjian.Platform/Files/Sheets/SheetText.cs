@@ -13,7 +13,7 @@ public static partial class SheetText
     /// <summary>True for <see cref="Uncomputed"/> and for what office programs show when a formula fails: #N/A, #REF!, ####.</summary>
     public static bool IsError(string text) => text is ['#', ..] && (text == Uncomputed || Errors().IsMatch(text));
 
-    /// <summary>Why a cell holds nothing that anybody wrote as text, and how to mend it; null for a sound one.</summary>
+    /// <summary>Explains why a cell holds no usable text and how to fix it; null for a valid cell.</summary>
     public static string? Fault(string text) =>
         text == Uncomputed ? "这一格的公式没有计算结果。请用Excel或WPS打开文件，保存一次后再上传。"
         : IsError(text) ? $"这一格是公式错误{text}，请改正公式或者直接填写内容。"

@@ -21,11 +21,11 @@ internal sealed partial class ShownCell(bool from1904)
             var other => other.ToString() ?? "",
         };
 
-    // A format is searched for every cell that wears it; no office program writes a longer one.
+    // The format is searched for every cell that uses it, so its length is limited; no office program writes a longer one.
     private static string? Format(IExcelDataReader reader, int column) =>
         reader.GetNumberFormatString(column) is { Length: > 0 and <= 255 } format ? format : BuiltIn(reader.GetNumberFormatIndex(column));
 
-    // Chinese Excel and WPS name these by their number alone (ECMA-376 part 1, 18.8.30, zh-cn). Only which parts they show matters here.
+    // Chinese Excel and WPS identify these formats by number alone (ECMA-376 part 1, 18.8.30, zh-cn). Only which date parts they show matters here.
     private static string? BuiltIn(int id) =>
         id switch
         {
@@ -36,7 +36,7 @@ internal sealed partial class ShownCell(bool from1904)
             _ => null,
         };
 
-    // The library hands over as numbers the dates whose formats it does not know.
+    // The library returns dates as numbers when it does not know their format.
     private string Of(double number, string format, int column)
     {
         if (!numbers.TryGetValue(format, out var shown))
@@ -48,10 +48,11 @@ internal sealed partial class ShownCell(bool from1904)
         return Of(nought.AddDays(number), format, column);
     }
 
-    // A day is written in one way, however the cell is dressed. Where the year or the day is not shown, nobody may have typed it.
+    // Writes a date in one standard form, whatever the cell's format. A year or day that the cell does not show is left out, since the user may not have typed
+    // it.
     private string Of(DateTime exact, string format, int column)
     {
-        // Hours that were filled down lie milliseconds early.
+        // Hours created by fill-down are a few milliseconds early.
         var at = exact.Year < 9999 ? new DateTime(Seconds(exact.Ticks) * TimeSpan.TicksPerSecond) : exact;
         var plain = Quoted().Replace(format, "").ToLowerInvariant();
         bool Shows(char part) => plain.Contains(part, StringComparison.Ordinal);
@@ -66,7 +67,8 @@ internal sealed partial class ShownCell(bool from1904)
         return form == "HH:mm:ss" && EndsDay(at, column) ? "24:00:00" : at.ToString(form, CultureInfo.InvariantCulture);
     }
 
-    // A typed 24:00 is kept as a whole day, and so is the hour that was filled down below 23:00, unless the column's days begin with 0:00.
+    // A typed 24:00 is stored as a whole day, and so is the hour filled down below 23:00. Both mean the end of the day unless the column's days begin with
+    // 0:00.
     private bool EndsDay(DateTime at, int column)
     {
         var days = (at - (from1904 ? new DateTime(1904, 1, 1) : new DateTime(1899, 12, 31))).TotalDays;

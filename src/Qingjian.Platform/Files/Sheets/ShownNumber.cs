@@ -24,18 +24,18 @@ internal sealed partial class ShownNumber
             }
     }
 
-    /// <summary>It shows a day or a time.</summary>
+    /// <summary>Whether the format shows a date or a time.</summary>
     public bool IsDate { get; }
 
     /// <param name="Condition">As in [&gt;=10000]; not successful where there is none.</param>
     /// <param name="Power">The number is shown times ten to this.</param>
-    /// <param name="Digits">It shows the number, and not words alone.</param>
-    /// <param name="IsCode">It fills up with noughts, or sets signs between the digits.</param>
+    /// <param name="Digits">Whether the section shows the number, and not only words.</param>
+    /// <param name="IsCode">Whether the section pads with zeros or puts characters between the digits.</param>
     private sealed record Section(Match Condition, string Before, string Behind, int Power, bool Digits, bool IsCode);
 
     public string Of(double number)
     {
-        // Sixteen digits and more have lost their last ones: never shown as if they were whole.
+        // A number of sixteen or more digits has lost its last digits, so it is never shown as if it were exact.
         if (Math.Abs(number) >= 1e15)
             return number.ToString("0.#####E+00", CultureInfo.InvariantCulture);
         var section = SectionOf(number);
@@ -82,7 +82,7 @@ internal sealed partial class ShownNumber
         var power = 2 * tokens.Count(token => token == "%") - 3 * tokens.Skip(last + 1).TakeWhile(token => token == ",").Count();
         if (between == ".")
             power -= inner.SkipWhile(token => Word(token) != ".").Count(IsDigit);
-        // Books set what is less than nought in brackets, or behind a minus of their own.
+        // Accounting formats put negative numbers in brackets, or after their own minus sign.
         if (before.Contains('(', StringComparison.Ordinal))
             behind = behind.TrimEnd(')');
         before = before.Trim(' ', '(', '-', '+', '¥', '￥');

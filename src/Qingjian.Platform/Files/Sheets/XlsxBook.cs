@@ -153,7 +153,7 @@ public sealed class XlsxBook : IDisposable
         Hang(Hang(parts[$"worksheets/sheet{sheets.Count}.xml"], "drawing", "drawing", Encoding.UTF8.GetBytes(frame)), "chart", "drawingml.chart", chart.Xml);
     }
 
-    // A part that is the only one of its kind below another.
+    // Adds a part as the only child of its kind under another part.
     private PackagePart Hang(PackagePart above, string name, string kind, byte[] xml)
     {
         var address = new Uri($"/xl/{name}s/{name}{sheets.Count}.xml", UriKind.Relative);

@@ -3,7 +3,7 @@ using System.Xml;
 namespace Qingjian.Platform.Files.Sheets;
 
 /// <summary>Writes the rows of a worksheet as XML text. The Open XML SDK makes several objects for each cell, and an export has millions of cells.</summary>
-/// <param name="xml">Stands within <c>x:sheetData</c>.</param>
+/// <param name="xml">A writer positioned inside <c>x:sheetData</c>.</param>
 internal sealed class XlsxRows(XmlWriter xml)
 {
     private static readonly CultureInfo Invariant = CultureInfo.InvariantCulture;
@@ -13,7 +13,7 @@ internal sealed class XlsxRows(XmlWriter xml)
     private readonly List<string> letters = [];
     private char[] buffer = [];
 
-    /// <summary>Rows that are written.</summary>
+    /// <summary>The number of rows written so far.</summary>
     public int Count { get; private set; }
 
     public void Write(IReadOnlyList<SheetCell> cells)

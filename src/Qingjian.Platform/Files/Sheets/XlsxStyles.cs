@@ -2,7 +2,7 @@ using DocumentFormat.OpenXml.Spreadsheet;
 
 namespace Qingjian.Platform.Files.Sheets;
 
-/// <summary>The few looks of our sheets.</summary>
+/// <summary>The few cell styles of our sheets.</summary>
 internal static class XlsxStyles
 {
     public const int Date = 6,

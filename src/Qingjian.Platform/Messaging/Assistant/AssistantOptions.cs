@@ -7,12 +7,12 @@ internal sealed record AssistantOptions
 {
     private const string Completions = "/chat/completions";
 
-    /// <summary>False keeps the address and uses it for nothing.</summary>
+    /// <summary>False keeps the stored address but makes no calls.</summary>
     public bool Enabled { get; set; } = true;
     public string Address { get; set; } = "";
     public string Model { get; set; } = "";
 
-    /// <summary>Empty for a service that asks for none.</summary>
+    /// <summary>The API key; empty for a service that needs none.</summary>
     public string Key { get; set; } = "";
 
     /// <summary>How long the service may send no text, before or within its answer.</summary>

@@ -15,7 +15,7 @@ internal static class AssistantSettings
 
     internal sealed record View(SettingState State, bool Enabled, string Address, string Model, bool HasKey, int WaitSeconds, int AtOnce, int? MaxTokens);
 
-    /// <param name="Key">Null keeps the stored one, and an empty text removes it.</param>
+    /// <param name="Key">Null keeps the stored key, and an empty text removes it.</param>
     /// <param name="Longest">The test sends a text as long as the longest question, which shows whether the model reads all of it.</param>
     internal sealed record Request(
         long Version,
@@ -84,7 +84,7 @@ internal static class AssistantSettings
     )
     {
         var (state, set) = (await settingsStore.StateOf(Group, ct), options.Value);
-        // What the operator has fixed is the only service that may be called.
+        // If the operator has fixed the settings, only that service may be called.
         if (state.FixedBy is null && !Read(request with { Enabled = true }, set).Try(out set, out var unfit))
             return unfit;
         if (!set.IsOn())

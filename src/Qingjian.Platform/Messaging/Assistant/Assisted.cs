@@ -5,9 +5,9 @@ using Qingjian.Platform.Core.Http;
 
 namespace Qingjian.Platform.Messaging.Assistant;
 
-/// <summary>How far the model is. It carries no text, because that has not been checked yet.</summary>
+/// <summary>The model's progress. It carries no text, because the text has not been checked yet.</summary>
 /// <param name="Stage"><c>waiting</c>, <c>thinking</c> or <c>writing</c>.</param>
-/// <param name="Letters">Received in this stage.</param>
+/// <param name="Letters">Characters received in this stage.</param>
 internal sealed record AssistantProgress(string Stage, int Letters)
 {
     public static readonly AssistantProgress Waiting = new("waiting", 0);

@@ -20,7 +20,7 @@ internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, C
     {
         var body = JsonNode.Parse(await request.Content!.ReadAsStringAsync(ct))!.AsObject();
         Rename(body, Limit, OlderLimit);
-        // Without them Ollama takes 1.0 for both. Much lower values make reasoning models repeat themselves.
+        // Without temperature and top_p, Ollama uses 1.0 for both. Much lower values make reasoning models repeat themselves.
         (body[Temperature], body[TopP]) = (0.6, 0.95);
         while (true)
         {
@@ -75,7 +75,8 @@ internal sealed class CompatibleService(HttpMessageHandler inner, bool hasKey, C
             }
     }
 
-    // Gateways label the content wrongly, so the lines say whether it is a stream. What is no part of a stream comes last, as one text.
+    // Gateways label the content wrongly, so the lines themselves show whether it is a stream. Lines that are not part of a stream are returned last, as one
+    // text.
     private static async IAsyncEnumerable<(string Json, bool Streamed)> Events(HttpResponseMessage answer, [EnumeratorCancellation] CancellationToken ct)
     {
         // Latin-1 keeps the bytes, which are decoded once their line is complete.

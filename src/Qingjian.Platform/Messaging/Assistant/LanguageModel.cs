@@ -53,7 +53,7 @@ public sealed class LanguageModel
         var call = LogOf(service, question);
         if (!(await Permitted(question, ct)).Try(out var hidden, out var why))
         {
-            // Its number would tell the readers of the log which matter is secret.
+            // The subject is cleared, because its number would show readers of the log which matter is secret.
             (call.Result, call.Failure, call.Subject) = (ModelCallResult.Withheld, why.Message, null);
             db.Add(call);
             await db.Commit(ActOf("assistant.withhold", call, "未发出"), ct);
@@ -161,7 +161,7 @@ internal sealed class RunningCalls
 {
     private int count;
 
-    /// <summary>How many there are with this one.</summary>
+    /// <summary>Counts a new call and returns the number running, including it.</summary>
     public int Enter() => Interlocked.Increment(ref count);
 
     public void Leave() => Interlocked.Decrement(ref count);

@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Messaging.Assistant;
 
 internal enum ModelCallResult
 {
-    /// <summary>It is running, or the program ended before it did.</summary>
+    /// <summary>The call is running, or the program ended before the call did.</summary>
     [Label("暂无结果", Tone.Blue)]
     Sent,
 

@@ -28,7 +28,7 @@ internal sealed class ModelExchange(AssistantOptions service, TimeProvider clock
 
     public AssistantProgress Progress { get; private set; } = AssistantProgress.Waiting;
 
-    /// <summary>What has come so far, without the reasoning. Some chat templates open the tag themselves, so only its end is sent.</summary>
+    /// <summary>The text received so far, without the reasoning. Some chat templates open the think tag themselves, so only the closing tag is sent.</summary>
     public string Text => content.ToString().Split(ThinkEnd)[^1].Trim() is var text && text.StartsWith(Think, StringComparison.Ordinal) ? "" : text;
 
     /// <summary>Null when <see cref="Text"/> is a complete answer.</summary>
@@ -87,8 +87,8 @@ internal sealed class ModelExchange(AssistantOptions service, TimeProvider clock
             : null;
     }
 
-    // Ollama drops the beginning of a prompt that exceeds its context, and with it the instruction. Only its count of tokens shows that. A count below any
-    // context says nothing: gateways make one up, and some servers leave out what they had cached.
+    // Ollama drops the beginning of a prompt that exceeds its context, including the instruction; only its token count shows this. A count below the smallest
+    // context is ignored: gateways invent counts, and some servers leave out cached tokens.
     private bool WasShortened(string sent) =>
         Usage?.InputTokenCount is { } read and >= SmallestContext && read * MaxLettersInToken < sent.Count(sign => sign is >= '一' and <= '\u9FFF');
 
@@ -98,7 +98,7 @@ internal sealed class ModelExchange(AssistantOptions service, TimeProvider clock
             new ApiKeyCredential(service.Key == "" ? "none" : service.Key),
             new OpenAI.OpenAIClientOptions
             {
-                // Without one the library would call OpenAI.
+                // Without an endpoint the library would call OpenAI.
                 Endpoint = service.Endpoint() ?? throw new InvalidOperationException("No service is named."),
                 Transport = new HttpClientPipelineTransport(http),
                 RetryPolicy = new ClientRetryPolicy(maxRetries: 0),

@@ -11,19 +11,19 @@ public sealed record ModelQuestion(string Purpose, string Instruction, IReadOnly
     /// <summary>Ids of every case, inspection, clue and complaint that is quoted, the main one first.</summary>
     public IReadOnlyCollection<string> About { get; init; } = [];
 
-    /// <summary>The number of the main one. Administrators see it in the log.</summary>
+    /// <summary>The number of the main object. Administrators see it in the log.</summary>
     public string? Subject { get; init; }
 
-    /// <summary>The division of the main one.</summary>
+    /// <summary>The division of the main object.</summary>
     public string? Division { get; init; }
 
-    /// <summary>Names of the people whom the file knows. They are masked even within <see cref="Keep"/>.</summary>
+    /// <summary>Names of the people recorded in the file. They are masked even within <see cref="Keep"/>.</summary>
     public IReadOnlyCollection<string> Persons { get; init; } = [];
 
     /// <summary>Names of firms, agencies and counties, which are not to be mistaken for personal data.</summary>
     public IReadOnlyCollection<string> Keep { get; init; } = [];
 
-    /// <summary>The informant of a complaint that is not stored yet. Those of stored ones are found by <see cref="About"/>.</summary>
+    /// <summary>The informant of a complaint that is not stored yet. Informants of stored complaints are found through <see cref="About"/>.</summary>
     public InformantMask? Informant { get; init; }
 }
 
@@ -49,9 +49,9 @@ public sealed record Material(string Label, string Text, MaterialKind Kind = Mat
 /// <param name="UnknownPlaceholders">Placeholders that the model invented. They still stand in the text.</param>
 public sealed record ModelAnswer(string CallId, string Text, IReadOnlyList<string> UnknownPlaceholders);
 
-/// <summary>Implemented by the project that keeps complaints.</summary>
+/// <summary>Implemented by the project that stores complaints.</summary>
 public interface IQuestionInformants
 {
-    /// <summary>The informants behind what a question is about, or why it may not be sent.</summary>
+    /// <summary>Finds the informants of the objects that a question is about, or refuses to send the question.</summary>
     Task<Outcome<InformantMask[]>> Of(ModelQuestion question, CancellationToken ct);
 }

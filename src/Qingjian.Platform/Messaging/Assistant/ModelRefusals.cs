@@ -29,14 +29,14 @@ public static partial class ModelRefusals
         Certificate = Of("certificate", "不能与模型服务建立加密连接。请系统管理员核对地址是不是 https，并请机房人员安装对方的根证书。"),
         Address = Of("address", "不允许连接这个地址。本机的地址和内网以外的 http 地址，请机房人员先列入配置项 Assistant:Networks。");
 
-    /// <summary>Services use the same status for different causes, so their own words come first.</summary>
+    /// <summary>Chooses the refusal for a service error. Services use the same status for different causes, so the error text is checked first.</summary>
     /// <param name="status">200 for an error within an answer.</param>
     /// <param name="said">Code and message of the service.</param>
     internal static Refusal OfService(int status, string said) =>
         status switch
         {
             >= 300 and < 400 => Of("redirect", "模型服务要求转到另一个地址，没有照办。请系统管理员填写最终的服务地址。"),
-            // Alibaba Cloud words its limit of tokens a minute as others word an empty account.
+            // Alibaba Cloud reports its tokens-per-minute limit with the code that others use for an empty account.
             429 or 200 when said.Contains("insufficient_quota", StringComparison.OrdinalIgnoreCase) => Of(
                 "limited",
                 "模型服务的用量到了上限，请过一分钟再试。仍然这样的，是额度用完了，请系统管理员联系提供服务的单位。"

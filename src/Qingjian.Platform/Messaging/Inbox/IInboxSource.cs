@@ -33,21 +33,21 @@ public sealed record InboxItem(
     /// <summary>Where it came from, in a word.</summary>
     public string? Tag { get; init; }
 
-    /// <summary>Lines of one type and step that say the same here have one cause.</summary>
+    /// <summary>A grouping key: lines of one type and step with the same value have the same cause.</summary>
     public string? Alike { get; init; }
 
     /// <summary>Its section of the workbench.</summary>
     public WorkGroup Group { get; init; } = WorkGroup.Other;
 
-    /// <summary>Type of a thing with a life, e.g. task; null for other lines.</summary>
+    /// <summary>Type of an entity with a state machine, e.g. task; null for other inbox rows.</summary>
     public string? Type { get; init; }
 
     /// <summary>The caller may do it, but it is usually done by another post. Such lines come last, and the badge leaves them out.</summary>
     public bool OfAnotherPost { get; init; }
 }
 
-/// <summary>A module's contribution to the inbox of the present caller. Register with <c>AddScoped&lt;IInboxSource, …&gt;()</c>.
-/// If its lines follow from other people's clues, tasks, cases or orders, see that <see cref="Live.Audience"/> tells its readers of them.</summary>
+/// <summary>A module's contribution to the inbox of the present caller. Register with <c>AddScoped&lt;IInboxSource, …&gt;()</c>. If its lines derive from other
+/// people's clues, tasks, cases or orders, make sure that <see cref="Live.Audience"/> notifies its readers when those change.</summary>
 public interface IInboxSource
 {
     /// <summary>Kinds this source answers for.</summary>
@@ -62,6 +62,6 @@ public interface IInboxSource
 /// <param name="Total">How many there are.</param>
 public sealed record InboxSlice(IReadOnlyList<InboxItem> Items, int Total)
 {
-    /// <summary>Nothing.</summary>
+    /// <summary>A slice without lines.</summary>
     public static InboxSlice Empty { get; } = new([], 0);
 }

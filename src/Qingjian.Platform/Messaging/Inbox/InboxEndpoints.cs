@@ -5,7 +5,7 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Messaging.Inbox;
 
-/// <summary>The inbox of the post in force: turns and further sources together, what is due first on top.</summary>
+/// <summary>The inbox of the current post: stored inbox entries and further sources together, earliest due first.</summary>
 internal static class InboxEndpoints
 {
     public const int MaxOnWorkbench = 600;
@@ -47,7 +47,7 @@ internal static class InboxEndpoints
     private static async Task<Ok<InboxSlice>> Team(StoredInbox turns, CancellationToken ct, string? step = null) =>
         TypedResults.Ok(await turns.OfTeam(step, MaxOnWorkbench, ct));
 
-    // The bell of every page asks this. What somebody has handled in all his years is counted only when he looks at it.
+    // The notification bell of every page calls this, so it leaves out handled items: those span years and are counted only when the user opens them.
     private static async Task<Ok<OpenCounts>> Open(WholeInbox inbox, CancellationToken ct)
     {
         var (open, ofOthers) = await inbox.Counts(ct);
@@ -87,7 +87,7 @@ internal static class InboxEndpoints
     }
 
     /// <summary>Lines in each box that holds open work.</summary>
-    /// <param name="OfOthers">Those of 待办 that usually fall to another post.</param>
+    /// <param name="OfOthers">The number of 待办 lines that usually fall to another post.</param>
     internal sealed record OpenCounts(int Todo, int Urged, int Returned, int Forwarded, int Extended, int Copied, int Overdue, int OfOthers);
 
     /// <summary>Lines per box.</summary>

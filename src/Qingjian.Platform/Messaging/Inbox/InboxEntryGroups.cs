@@ -3,26 +3,26 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Messaging.Inbox;
 
-/// <summary>Which open turns are asked for. Of each thing only the first fitting turn in a box counts.</summary>
-/// <param name="Addressed">Looks only at the box, the kind and type, the area and whose turn it is.</param>
-/// <param name="Now">Turns that do not show at this time are left out.</param>
-/// <param name="Most">So many of the first turns are wanted beside the counts.</param>
+/// <summary>A query for open inbox entries. For each entity only the first matching entry in a box counts.</summary>
+/// <param name="Addressed">A filter that may read only the box, the kind and type, the area and whose turn it is.</param>
+/// <param name="Now">Entries that are not visible at this time are left out.</param>
+/// <param name="Most">How many of the first entries to return besides the counts.</param>
 internal sealed record InboxEntryQuery(Func<TurnRow, bool> Addressed, DateTimeOffset Now, int Most)
 {
-    /// <summary>Turns that name only other people are left out; null for none.</summary>
+    /// <summary>Entries addressed only to other people are left out; null leaves out none.</summary>
     public string[]? PersonIds { get; init; }
 
-    /// <summary>Turns that no longer show count too.</summary>
+    /// <summary>Entries that are no longer visible count too.</summary>
     public bool EvenLapsed { get; init; }
 
     public bool OnlyOverdue { get; init; }
 }
 
-/// <summary>How many turns of a kind lie in a box, and those that are due first. Nobody may change the rows.</summary>
+/// <summary>How many inbox entries of a kind are in a box, and those that are due first. The rows must not be changed.</summary>
 internal sealed record FoundInboxEntries(InboxBox Box, string Kind, int Count, List<TurnRow> First);
 
-/// <summary>Open turns, grouped by everything that decides who is shown them. A head has tens of thousands, and his bell counts them after each act in his
-/// area. Not for several threads at once.</summary>
+/// <summary>Open inbox entries, grouped by everything that decides who sees them. A head has tens of thousands, and his notification bell counts them after
+/// each action in his area. Not thread-safe.</summary>
 internal sealed class InboxEntryGroups
 {
     private const string Anybody = "";
@@ -33,8 +33,8 @@ internal sealed class InboxEntryGroups
 
     private sealed record Address(InboxBox Box, string Type, string Kind, string Division, Permission? Duty, string People, string Not, string Roles, string? Unit);
 
-    /// <summary>The times stand beside the row, so that counting need not fetch it from memory.</summary>
-    /// <param name="Earlier">The earlier turns of its thing in the same box; null for none.</param>
+    /// <summary>The times are copied beside the row, so that counting need not dereference the row.</summary>
+    /// <param name="Earlier">The earlier inbox entries of the same entity in the same box; null for none.</param>
     private readonly record struct Line(TurnRow Row, Pile Pile, long From, long Until, long Due, Line[]? Earlier);
 
     public IEnumerable<string> Ids => entities.Keys;
@@ -45,7 +45,7 @@ internal sealed class InboxEntryGroups
 
     public TurnRow[] Of(string id) => entities.GetValueOrDefault(id, []);
 
-    /// <summary>One answer for each pile that has fitting turns, without those of some hidden things.</summary>
+    /// <summary>One result for each group that has matching inbox entries, without those of the given hidden entities.</summary>
     public List<FoundInboxEntries> Find(InboxEntryQuery asked, HashSet<string> hidden)
     {
         var candidates = asked.PersonIds is { } people ? people.Prepend(Anybody).Distinct().SelectMany(PilesOf) : piles.Values;
@@ -73,7 +73,7 @@ internal sealed class InboxEntryGroups
         }
     }
 
-    /// <summary>Takes all open turns of a thing that has none here.</summary>
+    /// <summary>Adds all open inbox entries of an entity that has none here.</summary>
     public void Add(TurnRow[] entries)
     {
         entities.Add(entries[0].ObjectId, entries);

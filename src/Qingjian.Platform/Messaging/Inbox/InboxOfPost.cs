@@ -3,10 +3,10 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Messaging.Inbox;
 
-/// <summary>The inbox of another post than the one in force.</summary>
+/// <summary>The inbox of a post other than the current one.</summary>
 public static class InboxOfPost
 {
-    /// <summary>How many lines its 待办 has.</summary>
+    /// <summary>Counts the lines in the post's 待办.</summary>
     public static async Task<int> CountTodo(this IServiceScopeFactory scopes, Caller post, CancellationToken ct)
     {
         await using var scope = scopes.CreateAsyncScope();

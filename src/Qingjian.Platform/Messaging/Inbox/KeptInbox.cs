@@ -7,10 +7,11 @@ namespace Qingjian.Platform.Messaging.Inbox;
 /// <summary>The caller's part of the <see cref="OpenInboxEntries"/>: the same rows that <see cref="StoredInbox"/> would find in the database.</summary>
 internal sealed class KeptInbox(PlatformDb db, OpenInboxEntries open)
 {
-    /// <summary>Whether it can answer now; ask this first. It serves only officials who share answers, so no enterprise has to be looked at here.</summary>
+    /// <summary>Whether the cache can answer now; call this first. It serves only officials who share cached results, so enterprises need no handling
+    /// here.</summary>
     public async Task<bool> Serves(CancellationToken ct) => SharedAnswers.Asker == db.Caller && await open.CatchUp(ct);
 
-    /// <summary>His lines in a box of open turns, or in all of them; of one kind, or of all.</summary>
+    /// <summary>The caller's rows in one box of open inbox entries, or in all boxes; of one kind, or of all.</summary>
     public Task<List<FoundInboxEntries>> Mine(InboxBox? box, string? kind, int max, CancellationToken ct)
     {
         var his = Addressed(box == InboxBox.Overdue ? InboxBox.Todo : box);
@@ -18,7 +19,7 @@ internal sealed class KeptInbox(PlatformDb db, OpenInboxEntries open)
         return Seen(asked with { PersonIds = [db.Caller.PersonId, db.Caller.FirstPersonId], OnlyOverdue = box == InboxBox.Overdue }, ct);
     }
 
-    /// <summary>Open turns without the sealed cases and planned visits of which he may not know.</summary>
+    /// <summary>Open inbox entries without the sealed cases and planned visits that the caller may not know of.</summary>
     public async Task<List<FoundInboxEntries>> Seen(InboxEntryQuery asked, CancellationToken ct)
     {
         while (true)
@@ -26,13 +27,13 @@ internal sealed class KeptInbox(PlatformDb db, OpenInboxEntries open)
             var secrets = open.Secrets;
             var (knew, hidden) = await db.KeptForAsker("things that are hidden", async () => (secrets, await Hidden(ct)), ct, lasting: true);
             var found = open.Find(asked, knew < secrets ? await Hidden(ct) : hidden);
-            // Else something secret may have come in after the hidden things were read.
+            // Otherwise something secret may have been added after the hidden entities were read.
             if (open.Secrets == secrets)
                 return found;
         }
     }
 
-    /// <summary>Those of some things that wait for somebody, but not for him. No filter of access applies.</summary>
+    /// <summary>Those of the given entities that wait for somebody, but not for the caller. No access filter applies.</summary>
     public List<string> WithOthers(IEnumerable<string> ids)
     {
         var (his, now) = (Addressed(InboxBox.Todo), db.Now);

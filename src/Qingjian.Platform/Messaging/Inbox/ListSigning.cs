@@ -14,7 +14,7 @@ internal static class ListSigning
     internal sealed record Row(InboxItem Item, SigningBrief? Brief, string? Barred);
 
     /// <param name="Rows">In their order.</param>
-    /// <param name="Rest">The other lines of his 待办.</param>
+    /// <param name="Rest">The other lines of the caller's 待办.</param>
     internal sealed record Answer(IReadOnlyList<Row> Rows, InboxSlice Rest);
 
     public static async Task<Ok<Answer>> Handle(WholeInbox inbox, HttpContext http, CancellationToken ct)

@@ -5,14 +5,14 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Messaging.Inbox;
 
-/// <summary>The open turns of the whole installation in memory, for requests that share answers. Every act writes this table, so an answer about all of it
-/// would never last. Here only the turns of the things that were written are read again.</summary>
+/// <summary>The open inbox entries of the whole installation in memory, for requests that share cached results. Every action writes this table, so a cached
+/// result for all of it would never last. Here only the entries of the entities that were written are read again.</summary>
 internal sealed class OpenInboxEntries(MainDatabase database, IServiceScopeFactory scopes, TimeProvider clock, ILogger<OpenInboxEntries> log)
 {
-    // For what was written outside the program.
+    // Limits the age of the cache, so that writes made outside the program are seen.
     private static readonly TimeSpan Longest = TimeSpan.FromHours(1);
 
-    // From this age on all are read again in the background, so that nobody waits for it.
+    // From this age on, all entries are reloaded in the background, so that no request waits for the reload.
     private static readonly TimeSpan Ageing = TimeSpan.FromMinutes(45);
     private static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(30);
 
@@ -24,28 +24,29 @@ internal sealed class OpenInboxEntries(MainDatabase database, IServiceScopeFacto
     private long moment;
     private DateTimeOffset readAt;
 
-    /// <summary>All open turns, with the moment of the writes and the time before they were read.</summary>
+    /// <summary>All open inbox entries, with the moment of the writes and the time before they were read.</summary>
     private sealed record Whole(List<TurnRow> Rows, long Moment, DateTimeOffset At);
 
-    /// <summary>Grows whenever turns of something secret may have been read. They can come before the news of the write that hides them.</summary>
+    /// <summary>Increases whenever inbox entries of a secret entity may have been read. They can arrive before the notification of the write that hides
+    /// them.</summary>
     public int Secrets { get; private set; }
 
-    /// <summary>No filter of access applies but the hidden things that are given.</summary>
+    /// <summary>No access filter applies, except that the given hidden entities are left out.</summary>
     public List<FoundInboxEntries> Find(InboxEntryQuery asked, HashSet<string> hidden)
     {
         lock (gate)
             return piles.Find(asked, hidden);
     }
 
-    /// <summary>Those of some things whose open turns meet a condition.</summary>
+    /// <summary>Those of the given entities whose open inbox entries meet a condition.</summary>
     public List<string> Among(IEnumerable<string> ids, Func<TurnRow[], bool> condition)
     {
         lock (gate)
             return [.. ids.Where(id => condition(piles.Of(id)))];
     }
 
-    /// <summary>Takes in what was written until now. False when that has failed: the database has to be asked then. A slow reading is waited for,
-    /// because hundreds of pages that asked the database meanwhile would keep it from ending.</summary>
+    /// <summary>Loads the writes made until now. Returns false if that failed; the caller must then query the database. A slow load is awaited, because
+    /// hundreds of pages querying the database meanwhile would keep it from finishing.</summary>
     public async Task<bool> CatchUp(CancellationToken ct)
     {
         var arrived = database.Writes.Moment;
@@ -75,7 +76,7 @@ internal sealed class OpenInboxEntries(MainDatabase database, IServiceScopeFacto
         }
     }
 
-    // Others wait for it, so it goes on when its request is given up.
+    // Other requests wait for this refresh, so it continues when the request that started it is cancelled.
     private async Task Renew(Task<Whole>? begun)
     {
         try
@@ -129,7 +130,7 @@ internal sealed class OpenInboxEntries(MainDatabase database, IServiceScopeFacto
         if (ids is null || await ChangedEntity.Secret(db, ids).AnyAsync())
             lock (gate)
                 Secrets++;
-        // The turns of one thing, and the things of one kind, have most of their texts in common.
+        // The inbox entries of one entity, and the entities of one type, have most of their texts in common.
         Dictionary<string, string> texts = [];
         foreach (var row in rows)
         {

@@ -6,14 +6,14 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Messaging.Inbox;
 
-/// <summary>The inbox of everything that has a life: one table says whose turn it is, so one question fills a box and one counts them all.</summary>
+/// <summary>The inbox of all entities with a state machine: one table says who has to act next, so one query fills a box and one counts all boxes.</summary>
 internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
 {
     private static readonly InboxBox[] Boxes = Enum.GetValues<InboxBox>();
     private static readonly string[] Teamwork = ["complaint", "clue", "task", "problem", "case"];
 
-    // What names nobody and usually falls to another post: the daily work, the equipment and the staff files of a team are for whoever dispatches
-    // that team. The reader has the permission so that he can act in the other's absence.
+    // Matches entries that name no person and usually fall to another post: the daily work, the equipment and the staff files of a team are for whoever
+    // dispatches that team. The reader has the permission so that he can act in the other's absence.
     private static readonly Expression<Func<TurnRow, bool, string, bool>> OfAnotherPost = (row, dispatches, area) =>
         row.Box == InboxBox.Todo
         && row.People == ""
@@ -38,7 +38,7 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
         return Expression.Lambda<Func<TurnRow, bool>>(given.Visit(OfAnotherPost.Body), OfAnotherPost.Parameters[0]);
     }
 
-    /// <summary>How many lines of his 待办 usually fall to another post.</summary>
+    /// <summary>Counts the lines of the caller's 待办 that usually fall to another post.</summary>
     public async Task<int> CountOfOthers(CancellationToken ct) =>
         !MayActForOthers ? 0
         : await Kept(InboxBox.Todo, null, 1, ct) is { } piles ? piles.Where(pile => IsOfOthers(pile.First[0])).Sum(pile => pile.Count)
@@ -59,7 +59,7 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
             return new([], total);
         var sorted = LooksBack(box) ? rows.OrderByDescending(row => row.Since) : DueFirst(rows, MayActForOthers && (box is InboxBox.Todo or InboxBox.Overdue));
         var some = await sorted.ThenBy(row => row.ObjectId).Take(max).ToListAsync(ct);
-        // What the bureau does next, and by when, is not told to enterprises and grid workers here.
+        // Enterprises and grid workers are not shown the bureau's next step or its deadline here.
         if (box is InboxBox.Waiting or InboxBox.Started && db.Caller is { EnterpriseId: null, OnlyReports: false })
             await NameNextSteps(some, ct);
         return new(some.ConvertAll(row => ItemOf(row, box)), total);
@@ -106,7 +106,7 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
             .ThenBy(row => row.DueAt)
             .ThenBy(row => row.Since);
 
-    // Null where the database has to be asked.
+    // Reads a box from the cache; null if the database must be queried instead.
     private async Task<List<FoundInboxEntries>?> Kept(InboxBox box, string? kind, int max, CancellationToken ct) =>
         LooksBack(box) || !await kept.Serves(ct) ? null : await kept.Mine(box, kind, max, ct);
 
@@ -155,7 +155,7 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
     private IQueryable<TurnRow> In(InboxBox box)
     {
         var (lying, his) = (box == InboxBox.Overdue ? InboxBox.Todo : box, Handled(box));
-        // What he has handled is found from his steps: every thing that ever was has a row in that box.
+        // What the caller has handled is found from his history entries: every entity that ever existed has a row in that box.
         var rows = LooksBack(box)
             ? Once(Seen().Where(row => row.Box == InboxBox.Done), first: -1).Where(row => his.Contains(row.ObjectId))
             : Once(Open(), first: 1).Where(row => row.Box == lying);
@@ -180,12 +180,12 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
                 (entity.Step, entity.DueAt) = (next.Step, next.DueAt);
     }
 
-    /// <summary>Lines in each box of open turns; one without any may be left out.</summary>
+    /// <summary>Number of rows in each box of open inbox entries; an empty box may be left out.</summary>
     public async Task<IReadOnlyDictionary<InboxBox, int>> Counts(CancellationToken ct)
     {
         if (await kept.Serves(ct))
             return (await kept.Mine(null, null, 0, ct)).AggregateBy(some => some.Box, 0, (sum, some) => sum + some.Count).ToDictionary();
-        // Every open page asks this. Named box by box and as a range, his area is all that the store goes through.
+        // Every open page calls this. The query names each box and gives the area as a range, so that the database scans only the caller's area.
         var (area, last, open) = (db.Caller.Division, $"{db.Caller.Division}999999", Open().Where(row => Boxes.Contains(row.Box)));
         return await open.Where(row => row.Division.CompareTo(area) >= 0 && row.Division.CompareTo(last) <= 0)
             .Select(row => new { row.Box, row.ObjectId })
@@ -195,7 +195,7 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
             .ToDictionaryAsync(group => group.Key, group => group.Count, ct);
     }
 
-    // Whoever fits two turns of one thing finds it once in a box. Before the first ordinal there is nothing to look for.
+    // A user who matches two inbox entries of one entity sees it once in a box. A row with the first ordinal needs no search for an earlier entry.
     private static IQueryable<TurnRow> Once(IQueryable<TurnRow> fitting, int first) =>
         fitting.Where(row =>
             row.Ordinal == first
@@ -204,12 +204,12 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
             )
         );
 
-    // What he has begun is part of what he has handled, and the tabs ask for both.
+    // The entities that the caller started are among those he handled, and the tabs ask for both counts.
     private async Task<int> CountHandled(InboxBox box, CancellationToken ct)
     {
         if (handled is null)
         {
-            // Given his steps as a subquery, PostgreSQL reads all turns for somebody who has done much.
+            // With the caller's history entries as a subquery, PostgreSQL reads all inbox entries for somebody who has done much.
             var his = await Handled(InboxBox.Done).Distinct().ToListAsync(ct);
             handled = await Seen().Where(row => row.Box == InboxBox.Done && his.Contains(row.ObjectId)).Select(row => row.ObjectId).ToHashSetAsync(ct);
         }
@@ -221,7 +221,7 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
 
     private IQueryable<string> ActedOn(IQueryable<Step> steps)
     {
-        // What a guest has done would outlast his campaign here.
+        // Guests match no steps, because their history would otherwise stay visible here after their campaign.
         var (person, former) = db.Caller.Role == Role.GuestOfficer ? ("-", "-") : (db.Caller.PersonId, db.Caller.FirstPersonId);
         return (
             person == former ? steps.Where(step => step.PersonId == person) : steps.Where(step => step.PersonId == person || step.PersonId == former)
@@ -262,7 +262,7 @@ internal sealed class StoredInbox(PlatformDb db, KeptInbox kept)
             .Where(row => (row.Division == "" || row.Division.StartsWith(area)) && (row.Duty == null || permissions.Contains(row.Duty.Value)));
         if (me.EnterpriseId is null)
             return rows;
-        // Of several enterprises he signs only for some.
+        // A user of several enterprises may sign for only some of them.
         var (own, unsigned) = (db.ScopeEnterprises, me.Together.Where(each => !each.Signs).Select(each => each.EnterpriseId).ToList());
         return rows.Where(row => own.Contains(row.EnterpriseId!) && (row.Duty != Permission.SignStatements || !unsigned.Contains(row.EnterpriseId)));
     }

@@ -4,10 +4,10 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Messaging.Inbox;
 
-/// <summary>Turns and further sources together. Rows, counts and kinds are all read here, so that they agree.</summary>
+/// <summary>Stored inbox entries and further sources together. Rows, counts and kinds are all read here, so that they agree.</summary>
 internal sealed class WholeInbox(StoredInbox turns, IEnumerable<IInboxSource> sources, PlatformDb db)
 {
-    /// <summary>No box is read deeper.</summary>
+    /// <summary>No box is read beyond this row.</summary>
     public const int DeepestRow = 2000;
 
     private const int MaxKept = 20;
@@ -76,7 +76,7 @@ internal sealed class WholeInbox(StoredInbox turns, IEnumerable<IInboxSource> so
         return new(items, total);
     }
 
-    // A source knows neither 逾期 nor the filter of kinds.
+    // Applies 逾期 and the filter by kind here, because sources support neither.
     private async Task<InboxSlice> Of(IInboxSource source, InboxBox box, string? kind, int max, CancellationToken ct)
     {
         var (late, anyKind) = (box == InboxBox.Overdue, string.IsNullOrEmpty(kind) || source.Kinds.Count == 1);
@@ -87,7 +87,7 @@ internal sealed class WholeInbox(StoredInbox turns, IEnumerable<IInboxSource> so
         return new([.. fitting.Take(max)], fitting.Count);
     }
 
-    // Where answers are kept, one reading of a source serves the bell, the workbench and the inbox, until a table of that source is written.
+    // When results are cached, one read of a source serves the bell, the workbench and the inbox, until a table of that source is written.
     private async Task<InboxSlice> Lines(IInboxSource source, InboxBox box, int max, CancellationToken ct)
     {
         if (SharedAnswers.Asker is null || !Open.Contains(box))
@@ -100,7 +100,7 @@ internal sealed class WholeInbox(StoredInbox turns, IEnumerable<IInboxSource> so
             : await db.KeptForAsker($"{max} lines of {source.GetType()} in {box}", () => source.Read(box, max, ct), ct);
     }
 
-    // Nearly all sources are empty, and that is believed for longer. A line whose cause was mended outside the tables has to go soon.
+    // Nearly all sources are empty, so an empty result is cached for longer. A line whose cause was fixed outside the tables must disappear soon.
     private async Task<Dictionary<InboxBox, InboxSlice>> FirstLines(IInboxSource source, CancellationToken ct)
     {
         return await db.KeptForAsker($"any of {source.GetType()}", async () => (await Recent()).Count > 0, ct, lasting: true) ? await Recent() : [];

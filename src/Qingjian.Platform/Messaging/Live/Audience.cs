@@ -3,21 +3,21 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Messaging.Live;
 
-/// <summary>Who hears of one change, and who is told which things it touched. In doubt somebody hears of it, and is not told which.</summary>
-/// <param name="topics">All that were raised with it.</param>
-/// <param name="entities">The things that it names.</param>
+/// <summary>Who is notified of one change, and who is told which entities it touched. In doubt a user is notified, but not told which entities.</summary>
+/// <param name="topics">All topics that were raised with the change.</param>
+/// <param name="entities">The entities that the change refers to.</param>
 internal sealed class Audience(IReadOnlyList<string> topics, Change change, IReadOnlyList<ChangedEntity> entities)
 {
-    // A firm sees all its own things of these topics.
+    // A firm sees all its own entities of these topics.
     private static readonly string[] OfFirm = ["orders", "marks", "reminders"];
 
-    // These reach the inbox of somebody outside the bureau only by a turn.
+    // These topics reach the inbox of somebody outside the bureau only through an inbox entry.
     private static readonly string[] OfOffice = ["clues", "tasks", "complaints", "inspections", "countersignatures"];
 
-    // Pages show things of these topics only within their area. Others, such as courses and checklists, are read across counties, and go to all.
+    // Pages show entities of these topics only within their area. Other topics, such as courses and checklists, are read across counties, and go to all.
     private static readonly string[] Local = [.. OfFirm, .. OfOffice, "cases", "problems"];
 
-    // Those to whom an IInboxSource shows lines that follow from other people's things of the local topics.
+    // Permissions of those to whom an IInboxSource shows rows derived from other people's entities of the local topics.
     private static readonly Permission[] Overseeing = [Permission.DispatchTasks, Permission.TriageClues, Permission.DecideCases, Permission.ConfirmRules, Permission.ReviewData];
 
     private static readonly (string Topic, string Type, Permission Reads)[] Named =
@@ -46,7 +46,7 @@ internal sealed class Audience(IReadOnlyList<string> topics, Change change, IRea
         return Reaches(post) && (topic != LiveTopics.Inbox || !IsOnlyAbout(Local) || Overseeing.Any(post.May));
     }
 
-    /// <summary>The ids of the things and of their firms; null unless he may read every one of them.</summary>
+    /// <summary>The ids of the entities and of their firms; null unless the reader may read every one of them.</summary>
     public IEnumerable<string>? IdsFor(Caller reader, string topic) =>
         named.Count > 0
         && !change.Removes
@@ -60,7 +60,8 @@ internal sealed class Audience(IReadOnlyList<string> topics, Change change, IRea
 
     private static bool IsOfficial(Caller post) => post is { EnterpriseId: null, IsOutside: false, Granted: null } && post.May(Permission.ReadClues);
 
-    // A signal that came only when the matter is about him would tell a firm of a clue or a case. So he hears all of a topic, or none of it.
+    // A signal that came only when the matter concerns a firm would reveal a clue or a case to it. So an outside reader is notified of all changes of a topic,
+    // or of none.
     private bool HearsOutside(Caller post, string topic)
     {
         var own = post.EnterpriseId is null || change.Ids.Any(post.Sees);

@@ -6,19 +6,19 @@ using Qingjian.Platform.Core.Access;
 namespace Qingjian.Platform.Messaging.Live;
 
 /// <summary>One event of the stream.</summary>
-/// <param name="Ids">The things that changed and those that they hang on; null when it may be any of the topic.</param>
+/// <param name="Ids">The entities that changed and those that they belong to; null when it may be any entity of the topic.</param>
 internal sealed record Look(string Topic, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyCollection<string>? Ids = null);
 
-/// <summary>What one open page has still to be told. Signals of one topic are merged, so a slow reader loses none and holds up nobody.</summary>
+/// <summary>The pending notifications of one open page. Signals of one topic are merged, so a slow reader loses none and delays nobody.</summary>
 internal sealed class LiveConnection(Caller reader, string? session)
 {
-    /// <summary>Beyond so many things the signal stands for all of its topic.</summary>
+    /// <summary>Beyond this many entities, the signal stands for its whole topic.</summary>
     public const int MaxIds = 100;
 
-    // Lines also come into an inbox as time passes, without any act: it is asked again every five minutes.
+    // Lines also enter an inbox as time passes, without any action, so the page is told to reload it every five minutes.
     private const int BeatsPerInbox = 12;
 
-    // Even without ids, these would tell those outside the bureau when it plans its visits.
+    // Even without ids, these topics would reveal to outsiders when the bureau plans its visits.
     private static readonly string[] Planning = ["tasks", "draws", "target-lists", "campaigns", "outings", "notebooks", "video-calls", "sightings"];
     private static readonly TimeSpan Gather = TimeSpan.FromMilliseconds(100);
 
@@ -32,7 +32,7 @@ internal sealed class LiveConnection(Caller reader, string? session)
     /// <summary>All posts of the reader, since his inbox page also counts what waits in the others; null until they have been read.</summary>
     public IReadOnlyList<Caller>? Posts { get; set; }
 
-    /// <summary>Whether his session lasted at the latest check. Nobody else is told ids.</summary>
+    /// <summary>Whether the reader's session was still valid at the latest check. Only such readers receive ids.</summary>
     public bool SignedIn { get; set; }
 
     public TimeSpan HeartbeatEvery { get; init; } = Timeout.InfiniteTimeSpan;
@@ -61,7 +61,7 @@ internal sealed class LiveConnection(Caller reader, string? session)
 
     public void End() => bell.Writer.TryComplete();
 
-    /// <summary>All that is untold, whenever there is something, until the line is ended.</summary>
+    /// <summary>Yields the pending events whenever there are any, until the connection ends.</summary>
     public async IAsyncEnumerable<List<Look>> Listen([EnumeratorCancellation] CancellationToken ct)
     {
         var beats = 0;

@@ -5,12 +5,12 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Messaging.Live;
 
-/// <summary>The open lines of this process. It hands each signal to those whom it concerns, and asks the database once for all of them.</summary>
+/// <summary>The open connections of this process. Passes each signal to the readers whom it concerns, and queries the database once for all of them.</summary>
 internal sealed class LiveConnections(LiveSignals signals, IServiceScopeFactory scopes, ILogger<LiveConnections> log) : BackgroundService
 {
     private const int MaxWaiting = 1000;
 
-    // Machines raise these all day long. They go out together, at a pace that a person can follow.
+    // Machines raise these topics all day long. They are sent in batches, at a pace that a person can follow.
     private static readonly string[] Frequent = ["readings", "packets", "verdicts", "evidence"];
     private static readonly TimeSpan Pace = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Gather = TimeSpan.FromMilliseconds(200);
@@ -24,7 +24,7 @@ internal sealed class LiveConnections(LiveSignals signals, IServiceScopeFactory 
         changed = new(),
         people = new();
 
-    /// <summary>For the lines that open from now on. Proxies cut a line that is silent for a minute.</summary>
+    /// <summary>Applies to connections opened from now on. Proxies close a connection that is silent for a minute.</summary>
     public TimeSpan HeartbeatEvery { get; set; } = TimeSpan.FromSeconds(25);
 
     public void Add(LiveConnection line) => lines[line] = true;

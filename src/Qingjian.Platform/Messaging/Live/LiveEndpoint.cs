@@ -25,7 +25,7 @@ internal static class LiveEndpoint
         response.Headers["X-Accel-Buffering"] = "no";
         response.HttpContext.Features.GetRequiredFeature<IHttpResponseBodyFeature>().DisableBuffering();
         var line = new LiveConnection(caller.Current, signedIn.SessionName) { HeartbeatEvery = lines.HeartbeatEvery };
-        // An open line is a request under way: the web server would wait for its end as long as it may.
+        // An open connection is a running request, for which the web server would wait until its shutdown timeout.
         await using var end = program.ApplicationStopping.Register(line.End);
         lines.Add(line);
         try
@@ -44,7 +44,7 @@ internal static class LiveEndpoint
         }
     }
 
-    // An event with a name of its own is no message to a page: it only keeps the line open.
+    // A named event is not delivered to the page as a message; it only keeps the connection open.
     private static string Event(Look look) =>
         $"{(look.Topic == LiveTopics.Heartbeat ? $"event: {look.Topic}\n" : "")}data: {JsonSerializer.Serialize(look, JsonSerializerOptions.Web)}\n\n";
 }

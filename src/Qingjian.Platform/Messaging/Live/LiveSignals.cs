@@ -4,7 +4,7 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Messaging.Live;
 
-/// <summary>"Look again": tells the open pages of all processes that a topic changed.</summary>
+/// <summary>Notifies the open pages of all processes that a topic changed, so that they reload it.</summary>
 public sealed class LiveSignals : IPageSignals
 {
     private const string TopicNews = "live.";

@@ -11,10 +11,11 @@ public static class LiveTopics
 
     internal const string Heartbeat = "heartbeat";
 
-    /// <summary>Pages take it for every topic.</summary>
+    /// <summary>Pages treat this signal as a change of every topic.</summary>
     internal const string Everything = "*";
 
-    /// <summary>Those that code raises by name. A test holds every call of <see cref="LiveSignals.Raise"/> to them and to the topics of the lives.</summary>
+    /// <summary>The topics that code raises by name. A test checks every call of <see cref="LiveSignals.Raise"/> against these and the topics of the state
+    /// machines.</summary>
     public static IReadOnlyList<string> Named { get; } =
     [
         "alarm-conditions",
@@ -77,6 +78,6 @@ public static class LiveTopics
         "zones",
     ];
 
-    /// <summary>The named ones and the topic of each life, in the order of the alphabet.</summary>
+    /// <summary>The named topics and the topic of each state machine, in alphabetical order.</summary>
     public static IReadOnlyList<string> With(IEnumerable<string> ofLives) => [.. Named.Union(ofLives).Append(Turns).Order(StringComparer.Ordinal)];
 }

@@ -79,7 +79,7 @@ internal static class AliyunSms
     /// <param name="account">AccessKey id.</param>
     /// <param name="secret">AccessKey secret.</param>
     /// <param name="query">As it is sent: sorted by name, percent-encoded.</param>
-    /// <param name="headers">Those that are signed, in lower case and sorted.</param>
+    /// <param name="headers">The headers to sign, in lower case and sorted.</param>
     public static string Sign(string account, string secret, string query, SortedDictionary<string, string> headers)
     {
         var signed = string.Join(';', headers.Keys);
@@ -88,7 +88,7 @@ internal static class AliyunSms
         return $"ACS3-HMAC-SHA256 Credential={account},SignedHeaders={signed},Signature={Convert.ToHexStringLower(signature)}";
     }
 
-    /// <summary>What the service made of it; null when the answer is none of its own.</summary>
+    /// <summary>Reads the service's result; null when the response is not in the service's format.</summary>
     public static DeliveryResult? Read(JsonElement answer)
     {
         if (!answer.TryGetProperty("Code", out var code))

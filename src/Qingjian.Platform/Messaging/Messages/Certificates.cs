@@ -4,22 +4,22 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>The certificates that receivers last showed. Only good ones are accepted; what is wrong with the others is said in Chinese.</summary>
+/// <summary>The certificates that receivers last presented. Only valid ones are accepted; the faults of the others are described in Chinese.</summary>
 internal sealed class Certificates(TimeProvider clock)
 {
-    /// <summary>A certificate with fewer days left is told of ahead.</summary>
+    /// <summary>A certificate with less time left than this causes a warning.</summary>
     public static readonly TimeSpan Warning = TimeSpan.FromDays(21);
 
     private readonly ConcurrentDictionary<string, Seen> _seen = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <param name="Until">Last moment it holds.</param>
+    /// <param name="Until">The end of its validity.</param>
     /// <param name="Fault">Why it was refused; null when it was good.</param>
     internal sealed record Seen(DateTimeOffset Until, string? Fault);
 
-    /// <summary>What a host last showed; null when nothing yet.</summary>
+    /// <summary>The certificate that a host last presented; null if none was seen yet.</summary>
     public Seen? Of(string host) => _seen.GetValueOrDefault(host);
 
-    /// <summary>What people have to do something about; null while all is well.</summary>
+    /// <summary>A warning about the host's certificate that needs action; null while all is well.</summary>
     public string? WarningOf(string host) =>
         Of(host) switch
         {
@@ -30,7 +30,7 @@ internal sealed class Certificates(TimeProvider clock)
             _ => null,
         };
 
-    /// <summary>Looks at the certificate of a host while a line to it is opened.</summary>
+    /// <summary>Checks and records the certificate of a host while a connection to it is opened.</summary>
     public bool Accept(string host, X509Certificate? shown, SslPolicyErrors errors)
     {
         if (shown is not X509Certificate2 certificate)

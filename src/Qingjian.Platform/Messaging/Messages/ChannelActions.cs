@@ -7,17 +7,17 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>消息通道: an administrator keeps the ways out. Secrets go in and never come out again.</summary>
+/// <summary>消息通道: an administrator manages the outgoing channels. Secrets can be written but are never returned.</summary>
 internal static class ChannelActions
 {
-    /// <param name="Version">Version the page was shown; 0 for a new one.</param>
-    /// <param name="Kind">How it speaks; a channel keeps its kind.</param>
+    /// <param name="Version">The version that the page showed; 0 for a new channel.</param>
+    /// <param name="Kind">The protocol; a channel cannot change its kind.</param>
     /// <param name="Name">Name shown.</param>
     /// <param name="Enabled">Whether messages leave by it.</param>
-    /// <param name="Settings">What is no secret.</param>
-    /// <param name="Token">Password, gateway key or the secret part of a robot's address; null leaves the one kept unless the address changes,
-    /// empty takes it away.</param>
-    /// <param name="SigningKey">Key of a robot's signature; the same.</param>
+    /// <param name="Settings">The settings that are not secret.</param>
+    /// <param name="Token">Password, gateway key or the secret part of a robot's address; null keeps the stored value unless the address changes, and empty
+    /// removes it.</param>
+    /// <param name="SigningKey">Key of a robot's signature; null and empty work as for the token.</param>
     /// <param name="QuietFrom">HH:mm Beijing time, or null.</param>
     /// <param name="QuietTo">HH:mm.</param>
     /// <param name="QuietPasses">yellow, orange, red or none.</param>
@@ -35,9 +35,10 @@ internal static class ChannelActions
     );
 
     /// <param name="Missing">What has to be added before the channel can say whether a message arrived; null when nothing.</param>
-    /// <param name="CertificateUntil">Last moment of the certificate that its server showed; null while none was seen.</param>
+    /// <param name="CertificateUntil">Expiry of the certificate that the channel's server presented; null while none was seen.</param>
     /// <param name="Warning">What is wrong with that certificate, or soon will be; null when nothing.</param>
-    /// <param name="ReceiptPath">Where its gateway may report what telephones got, below the address of the house; null when it has none.</param>
+    /// <param name="ReceiptPath">Where the channel's gateway may report deliveries to telephones, relative to the installation's address; null when the channel
+    /// has no such path.</param>
     /// <param name="Undelivered">Messages that its gateway took and telephones did not get.</param>
     /// <param name="TooLong">Which variables of its template the service will refuse for their length; null for none.</param>
     internal sealed record View(
@@ -66,7 +67,7 @@ internal static class ChannelActions
     );
 
     /// <param name="KeyDropped">The address changed and a secret was not given again: it is gone.</param>
-    /// <param name="TooLong">It is saved, but the service will refuse these variables for their length.</param>
+    /// <param name="TooLong">The channel is saved, but the service will refuse these variables for their length.</param>
     internal sealed record Changed(string Id, long Version, bool KeyDropped = false, string? TooLong = null);
 
     /// <param name="Count">Messages that are sent again.</param>
@@ -163,7 +164,7 @@ internal static class ChannelActions
         if (Wrong(request) is { } why)
             return why;
         var tooLong = TemplateParameters.TooLong(request.Kind, request.Settings, kinds);
-        // A channel that was stored so can still be switched off or given a new key.
+        // A channel that is already stored with overlong variables can still be switched off or given a new key.
         if (tooLong != TemplateParameters.TooLong(channel.Kind, channel.Settings, kinds) && db.CheckNow([ShortEnough], tooLong) is { } longer)
             return longer;
         db.Entry(channel).Property(c => c.Version).OriginalValue = request.Version;
@@ -186,7 +187,7 @@ internal static class ChannelActions
         var (url, key) = RobotAddress.Split(channel.Kind, pasted);
         if (key is not null)
             request = request with { Token = key, Settings = request.Settings with { Url = url } };
-        // Whoever changes where a key goes has to know it: else he could have it sent to himself.
+        // Whoever changes where a key is sent must enter the key again; otherwise he could have it sent to himself.
         var dropped = false;
         if (channel.WouldMoveKey(request.Settings))
         {
@@ -194,7 +195,7 @@ internal static class ChannelActions
             (channel.SealedToken, channel.SealedSigningKey) = (null, null);
         }
         (channel.Name, channel.Enabled, channel.Settings) = (request.Name.Trim(), request.Enabled, request.Settings);
-        // Whatever it rested for may be mended now.
+        // The fault that paused the channel may be fixed now.
         channel.FreeAt = null;
         (channel.QuietFrom, channel.QuietTo, channel.QuietPasses) = (UserInput.Optional(request.QuietFrom), UserInput.Optional(request.QuietTo), request.QuietPasses);
         if (request.Token is { } token)
@@ -209,7 +210,7 @@ internal static class ChannelActions
         return new Changed(channel.Id, channel.Version, dropped, tooLong);
     }
 
-    // Once the fault of a channel is mended, all that it refused lately goes out together.
+    // Resends all of a channel's recently failed messages, for use after its fault is fixed.
     [Signals("messages")]
     private static async Task<Outcome<Resent>> Resend(string id, PlatformDb db, IEnumerable<MessageKind> kinds, CancellationToken ct)
     {
@@ -228,7 +229,7 @@ internal static class ChannelActions
         return new Resent(dead.Count);
     }
 
-    /// <summary>Pure: what is wrong with a channel; null when it can be kept.</summary>
+    /// <summary>Validates a channel without side effects; null when it can be saved.</summary>
     internal static Refusal? Wrong(Request request)
     {
         var settings = request.Settings;

@@ -3,15 +3,15 @@ using System.Web;
 namespace Qingjian.Platform.Messaging.Messages;
 
 /// <summary>What a gateway reports of one message.</summary>
-/// <param name="Names">All that stands in it; among it is what names the message.</param>
+/// <param name="Names">All values in the report; one of them identifies the message.</param>
 /// <param name="Arrived">Whether the telephone got it.</param>
-/// <param name="Says">In the words of the gateway.</param>
+/// <param name="Says">The gateway's own status text.</param>
 internal sealed record DeliveryReport(IReadOnlyList<string> Names, bool Arrived, string Says)
 {
-    // Shorter ones are counts and codes, which stand in many answers.
+    // Shorter values are counts and codes, which appear in many responses.
     private const int ShortestReference = 6;
 
-    /// <summary>Whether it speaks of this message: by the number we gave it, or by the telephone and the number that the gateway gave it.</summary>
+    /// <summary>Whether the report is about this message: matched by our id, or by the telephone number and the gateway's reference.</summary>
     public bool IsAbout(OutsideMessage message)
     {
         if (Names.Contains(message.Id))
@@ -21,17 +21,18 @@ internal sealed record DeliveryReport(IReadOnlyList<string> Names, bool Arrived,
             && Names.Any(IsTelephone)
             && Names.Any(name => IsReference(name) && !IsTelephone(name) && reference.Contains(name, StringComparison.Ordinal));
 
-        // With or without the number of the country.
+        // Matches with or without the country code.
         bool IsTelephone(string name) =>
             name.Length >= ShortestReference && (telephone.EndsWith(name, StringComparison.Ordinal) || name.EndsWith(telephone, StringComparison.Ordinal));
     }
 
-    // Words and times are the same in the answers to many messages.
+    // Words and times cannot be references, because they are the same in the responses to many messages.
     private static bool IsReference(string name) =>
         name.Length >= ShortestReference && name.Any(char.IsAsciiDigit) && !DateTime.TryParse(name, CultureInfo.InvariantCulture, out _);
 
-    /// <summary>The reports in a call: a JSON list, one JSON object, or a form. None where the gateway's word for arrival is not known.</summary>
-    /// <param name="body">As it came.</param>
+    /// <summary>Parses the reports in a call: a JSON list, one JSON object, or a form. Returns none if the gateway's word for delivery is not
+    /// configured.</summary>
+    /// <param name="body">The request body as received.</param>
     /// <param name="kind">Kind of the channel.</param>
     /// <param name="delivered">Words that only a report of arrival holds; the two services with templates have their own.</param>
     public static IReadOnlyList<DeliveryReport> Read(string body, ChannelKind kind, string delivered)
@@ -66,7 +67,7 @@ internal sealed record DeliveryReport(IReadOnlyList<string> Names, bool Arrived,
     private static string Field(JsonElement item, string name) =>
         item.ValueKind == JsonValueKind.Object && item.TryGetProperty(name, out var value) ? value.ToString() : "";
 
-    // Some put the list into a field of an object.
+    // Some gateways put the list into a field of an object.
     private static IEnumerable<JsonElement> Items(JsonElement root) =>
         root.ValueKind switch
         {

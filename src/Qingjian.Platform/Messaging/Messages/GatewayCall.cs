@@ -3,7 +3,7 @@ using System.Security;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>The call that hands a text message to a gateway: each place is filled in as the media type of the body escapes it.</summary>
+/// <summary>Builds the request that hands a text message to a gateway; each placeholder is filled in with the escaping of the body's media type.</summary>
 internal static class GatewayCall
 {
     /// <exception cref="FormatException">The media type is none that <see cref="TypeOf"/> knows.</exception>
@@ -23,8 +23,8 @@ internal static class GatewayCall
                 .Replace("{序号}", escape(message.Id), StringComparison.Ordinal);
     }
 
-    /// <summary>The media type as it is sent, and its encoding: UTF-8 unless it says GBK, GB 2312 or GB 18030.
-    /// Null when it is none, or another encoding.</summary>
+    /// <summary>The media type as it is sent, and its encoding: UTF-8 unless it says GBK, GB 2312 or GB 18030. Null for an invalid media type or another
+    /// encoding.</summary>
     public static (MediaTypeHeaderValue Type, Encoding Encoding)? TypeOf(string text)
     {
         if (!MediaTypeHeaderValue.TryParse(text, out var type))

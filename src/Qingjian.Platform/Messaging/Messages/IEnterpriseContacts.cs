@@ -1,9 +1,9 @@
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>Who is told in person of everything that concerns an enterprise, without subscribing to it.</summary>
+/// <summary>The people who are notified personally of everything that concerns an enterprise, without subscribing.</summary>
 public interface IEnterpriseContacts
 {
-    /// <summary>Its people who gave their <see cref="WeComAccount"/>.</summary>
+    /// <summary>Lists the enterprise's people who gave their <see cref="WeComAccount"/>.</summary>
     Task<IReadOnlyList<EnterpriseContact>> Of(string enterpriseId, CancellationToken ct);
 }
 

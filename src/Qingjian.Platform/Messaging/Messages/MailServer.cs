@@ -5,7 +5,7 @@ using MimeKit;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>Hands a mail to the server of a channel: in plain text, with STARTTLS, or encrypted from the first byte where the port is one for that.</summary>
+/// <summary>Hands a mail to the server of a channel: in plain text, with STARTTLS, or with TLS from the first byte on the ports meant for that.</summary>
 internal sealed class MailServer(Certificates certificates, IOptions<MessageOptions> options)
 {
     // SMTP over TLS: 465 everywhere, 994 at some Chinese hosts.
@@ -26,7 +26,7 @@ internal sealed class MailServer(Certificates certificates, IOptions<MessageOpti
         {
             await server.SendAsync(mail, ct);
         }
-        // 5xx is said for good (RFC 5321, 4.2.1): no such mailbox, no right to send.
+        // A 5xx reply is permanent (RFC 5321, 4.2.1): no such mailbox, no right to send.
         catch (SmtpCommandException refusal)
         {
             return new($"邮件服务器没有收下：{Said(refusal)}", Over: (int)refusal.StatusCode >= 500);
@@ -35,7 +35,7 @@ internal sealed class MailServer(Certificates certificates, IOptions<MessageOpti
         return DeliveryResult.Taken;
     }
 
-    /// <summary>Opens a line and closes it again, to see the certificate.</summary>
+    /// <summary>Opens a connection and closes it again, to see the certificate.</summary>
     public async Task Look(ChannelSettings settings, CancellationToken ct)
     {
         using var server = await Connect(settings, ct);
@@ -82,7 +82,7 @@ internal sealed class MailServer(Certificates certificates, IOptions<MessageOpti
         }
     }
 
-    // What was taken stays taken, however the line ends.
+    // Errors on disconnecting are ignored: an accepted mail stays accepted.
     private static async Task Close(SmtpClient server, CancellationToken ct)
     {
         try

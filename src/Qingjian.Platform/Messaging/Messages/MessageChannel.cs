@@ -3,7 +3,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>How a channel speaks.</summary>
+/// <summary>The protocol of a channel.</summary>
 internal enum ChannelKind
 {
     /// <summary>邮件: SMTP, in plain text, with STARTTLS, or over TLS at port 465.</summary>
@@ -21,17 +21,17 @@ internal enum ChannelKind
     /// <summary>飞书群机器人, signed.</summary>
     Feishu,
 
-    /// <summary>阿里云短信: a template that lies there, filled in.</summary>
+    /// <summary>阿里云短信: fills in a template that is stored with the service.</summary>
     AliyunSms,
 
-    /// <summary>腾讯云短信: the same.</summary>
+    /// <summary>腾讯云短信: fills in a template that is stored with the service.</summary>
     TencentSms,
 
     /// <summary>企业微信应用消息: to one person.</summary>
     WeComApp,
 }
 
-/// <summary>What of a channel is no secret.</summary>
+/// <summary>The settings of a channel that are not secret.</summary>
 /// <param name="Host">Mail: server.</param>
 /// <param name="Port">Mail: port, 1 to 65535.</param>
 /// <param name="StartTls">Mail: encrypt after connecting.</param>
@@ -40,15 +40,13 @@ internal enum ChannelKind
 /// <param name="From">Mail: sender's address.</param>
 /// <param name="Url">Text messages and robots: address without the secret part; <c>{密钥}</c>, <c>{手机}</c> and <c>{内容}</c> are filled in.
 /// Empty for the usual one of a text service with templates.</param>
-/// <param name="Body">Text messages: body with the same places; empty for a GET.</param>
-/// <param name="ContentType">Text messages: media type of the body; decides how the places are escaped.</param>
-/// <param name="Success">Text messages: words that only an answer holds which says that the message was taken.
-/// A channel cannot be enabled without; those kept from before may have none.</param>
-/// <param name="Final">Text messages: words of refusals that stay the same, with | between them, e.g. 空号|黑名单. Such a message is not sent
-/// again by itself.</param>
+/// <param name="Body">Text messages: body with the same placeholders; empty for a GET.</param>
+/// <param name="ContentType">Text messages: media type of the body; decides how the placeholder values are escaped.</param>
+/// <param name="Success">Text messages: text that appears only in a response that accepts the message. A channel cannot be enabled without it; channels stored
+/// earlier may lack it.</param>
+/// <param name="Final">Text messages: texts that mark a permanent refusal, separated by |, e.g. 空号|黑名单. Such a message is not retried automatically.</param>
 /// <param name="Signature">Text messages: the signature that the carriers know the bureau by, without 【】; empty for 清鉴.</param>
-/// <param name="Delivered">Text messages: words that only a report holds which says that the telephone got the message; empty when the
-/// gateway reports nothing.</param>
+/// <param name="Delivered">Text messages: text that appears only in a report of delivery to the telephone; empty when the gateway reports nothing.</param>
 /// <param name="Template">Text services with templates: code of the template.</param>
 /// <param name="Parameters">Text services with templates: what fills it, as <see cref="TemplateParameters"/> reads it.</param>
 /// <param name="Application">Tencent: SdkAppId. WeCom application: AgentId.</param>
@@ -72,7 +70,7 @@ internal sealed record ChannelSettings(
     int LongestVariable = 0
 );
 
-/// <summary>A way out of the house, kept by an administrator.</summary>
+/// <summary>A channel for messages to the outside, maintained by an administrator.</summary>
 internal sealed class MessageChannel : IVersioned
 {
     public required string Id { get; init; }
@@ -103,10 +101,10 @@ internal sealed class MessageChannel : IVersioned
     public required string ChangedBy { get; set; }
     public DateTimeOffset ChangedAt { get; set; }
 
-    /// <summary>Nothing leaves before; null or past when it is free.</summary>
+    /// <summary>No message is sent before this time; null or past when the channel is free.</summary>
     public DateTimeOffset? FreeAt { get; set; }
 
-    /// <summary>The server that messages are handed to; empty while the address is none.</summary>
+    /// <summary>The server that messages are handed to; empty while the address is not a valid URL.</summary>
     public string Host =>
         Kind == ChannelKind.Email ? Settings.Host
         : Uri.TryCreate(Address, UriKind.Absolute, out var url) ? url.Host
@@ -120,8 +118,8 @@ internal sealed class MessageChannel : IVersioned
         : Kind == ChannelKind.WeComApp ? WeComApp.Url
         : "";
 
-    /// <summary>Whether other settings would show its key to somebody else: another server, a line that is no longer encrypted, or another place in the
-    /// call to a gateway, such as the text of the message.</summary>
+    /// <summary>Whether the new settings would reveal the channel's key to somebody else: another server, a connection that is no longer encrypted, or another
+    /// position in the call to a gateway, such as the text of the message.</summary>
     public bool WouldMoveKey(ChannelSettings to) =>
         Kind == ChannelKind.Email
             ? !string.Equals(Settings.Host, to.Host, StringComparison.OrdinalIgnoreCase) || Settings.Port != to.Port || (Settings.StartTls && !to.StartTls)
@@ -132,12 +130,11 @@ internal sealed class MessageChannel : IVersioned
     /// <summary>Whether messages go to telephones.</summary>
     public static bool IsText(ChannelKind kind) => kind is ChannelKind.Sms or ChannelKind.AliyunSms or ChannelKind.TencentSms;
 
-    /// <summary>Whether the words lie with the service and only their places are sent.</summary>
+    /// <summary>Whether the template is stored with the service, so that only its variables are sent.</summary>
     public static bool HasTemplate(ChannelKind kind) => kind is ChannelKind.AliyunSms or ChannelKind.TencentSms;
 
-    /// <summary>Least time between two messages. WeCom and DingTalk take 20 a minute, Feishu 100 a minute and 5 a second;
-    /// above that they block the robot.
-    /// A member of WeCom gets 30 a minute from an application; what is more is dropped without a word.</summary>
+    /// <summary>The minimum time between two messages. WeCom and DingTalk accept 20 a minute, Feishu 100 a minute and 5 a second; above that they block the
+    /// robot. A member of WeCom gets 30 a minute from an application; further messages are dropped silently.</summary>
     public static TimeSpan PaceOf(ChannelKind kind) =>
         kind switch
         {
@@ -167,7 +164,7 @@ internal sealed class MessageChannel : IVersioned
         };
 }
 
-/// <summary>Who is told of what over which channel.</summary>
+/// <summary>Defines who is notified of what over which channel.</summary>
 internal sealed class MessageSubscription : IDivisionScoped
 {
     public required string Id { get; init; }
@@ -191,7 +188,7 @@ internal sealed class MessageSubscription : IDivisionScoped
     /// <summary>Codes of message kinds; empty for all.</summary>
     public IReadOnlyList<string> Kinds { get; init; } = [];
 
-    /// <summary>Nothing below this level; empty for all.</summary>
+    /// <summary>The lowest level that is sent; empty for all.</summary>
     public required string LeastLevel { get; init; }
     public DateTimeOffset MadeAt { get; init; }
 
@@ -220,7 +217,7 @@ internal sealed class MessageSubscription : IDivisionScoped
             };
 }
 
-/// <summary>Words of one kind of message where an administrator changed them.</summary>
+/// <summary>The text of one kind of message, if an administrator has changed it.</summary>
 internal sealed class MessageTemplate : IVersioned
 {
     public required string Kind { get; init; }

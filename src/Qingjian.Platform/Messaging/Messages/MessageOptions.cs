@@ -12,7 +12,7 @@ public sealed class MessageOptions
     /// usual ones: 30 s, 2 min, 10 min, 30 min, 2 h, 6 h, 12 h.</summary>
     public int[] RetrySeconds { get; set; } = [];
 
-    // A binder adds to the array that is there: so the usual ones stand apart.
+    // The configuration binder appends to an existing array, so the defaults are kept separately.
     internal int[] Waits => RetrySeconds.Length > 0 ? RetrySeconds : Usual;
 
     /// <summary>Seconds a receiver has to answer.</summary>

@@ -5,7 +5,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>发送记录: every message with what came of it; a dead one can be sent again.</summary>
+/// <summary>发送记录: every message with its result; a dead message can be sent again.</summary>
 internal static class MessageRecords
 {
     /// <param name="ChannelId">One channel.</param>
@@ -88,7 +88,7 @@ internal static class MessageRecords
         return null;
     }
 
-    /// <summary>Enough of an address to know it again.</summary>
+    /// <summary>Masks an address, leaving enough to recognise it.</summary>
     public static string Masked(string address)
     {
         var at = address.IndexOf('@', StringComparison.Ordinal);

@@ -8,7 +8,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>Hands one message to one receiver and says what came of it. Only a stop breaks it off with an exception.</summary>
+/// <summary>Hands one message to one receiver and returns the result. Only cancellation ends it with an exception.</summary>
 internal sealed partial class MessageSender : IDisposable
 {
     private static readonly TimeSpan UsualPause = TimeSpan.FromMinutes(1);
@@ -78,15 +78,15 @@ internal sealed partial class MessageSender : IDisposable
         {
             return new(why);
         }
-        // Whatever it was: it counts as an attempt, so that the waits grow and come to an end.
+        // Any other fault counts as an attempt, so that the retry waits grow and finally end.
         catch (Exception fault) when (fault is not OperationCanceledException)
         {
             return new($"对方没有收下：{(fault.InnerException ?? fault).Message}");
         }
     }
 
-    /// <summary>Opens a line to the server of a channel and closes it again: so its certificate and its clock are known before a message needs them.
-    /// A channel that sends in plain text has neither.</summary>
+    /// <summary>Opens a connection to the server of a channel and closes it again, so that the server's certificate and clock are known before a message needs
+    /// them. A channel that sends in plain text has neither.</summary>
     public async Task Look(MessageChannel channel, CancellationToken ct)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct);
@@ -110,7 +110,7 @@ internal sealed partial class MessageSender : IDisposable
     private string? Untrusted(MessageChannel channel) =>
         channel.Host is { Length: > 0 } host && certificates.Of(host)?.Fault is { } fault ? $"{host} 的证书{fault}" : null;
 
-    // Only whoever showed a good certificate is believed.
+    // Only a server that presented a valid certificate is trusted for the time.
     private void HearTime(HttpResponseMessage answer)
     {
         if (answer.RequestMessage?.RequestUri is { Scheme: "https" } url && answer.Headers.Date is { } time)
@@ -186,7 +186,7 @@ internal sealed partial class MessageSender : IDisposable
             return refused;
         return codes.Contains(0) ? DeliveryResult.Taken
             : codes.Count == 0 ? new($"机器人没有说明是否收下，可能已经送达：{Short(said)}", Over: true)
-            // -1 is "busy". Any other code names a fault of the address, the key, the keyword or the words, which stays until somebody mends it.
+            // -1 is "busy". Any other code names a fault in the address, the key, the keyword or the text, which lasts until somebody fixes it.
             : new($"机器人没有收下：{Short(said)}", Over: !codes.Contains(-1));
     }
 
@@ -202,7 +202,7 @@ internal sealed partial class MessageSender : IDisposable
         {
             < 300 => null,
             < 400 => new($"{who}答复 {status}，要转到{answer.Headers.Location?.Host ?? "别处"}。请把通道的地址改成最终的地址", Over: true),
-            // A time-out, or too early: passing. Other refusals of the 400s are the same each time (RFC 9110, 15.5).
+            // A time-out or "too early" is temporary. Other 4xx refusals are the same each time (RFC 9110, 15.5).
             408 or 425 or >= 500 => new($"{who}答复 {status}"),
             _ => new($"{who}答复 {status}", Over: true),
         };
@@ -230,7 +230,7 @@ internal sealed partial class MessageSender : IDisposable
         return null;
     }
 
-    // How long the makers block a robot that was too fast.
+    // How long the providers block a robot that sent too fast.
     private static TimeSpan? PauseOf(ChannelKind kind, long code) =>
         (kind, code) switch
         {

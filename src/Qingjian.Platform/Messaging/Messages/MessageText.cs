@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>Words of an outside message. Only kind, level, number and time can be said: there is no place for anything else.</summary>
+/// <summary>The text of an outside message. It can state only kind, level, number and time: there is no placeholder for anything else.</summary>
 internal static partial class MessageText
 {
     /// <summary>Longest template, so that it stays within three text messages.</summary>
@@ -31,29 +31,29 @@ internal static partial class MessageText
                     _ => place.Value,
                 });
 
-    /// <summary>The end of a number, by which the search finds its matter: 00023 of 督〔2026〕00023号. One that does not end in digits stays if it is
+    /// <summary>The end of a number, by which the search finds the matter: 00023 of 督〔2026〕00023号. A number that does not end in digits is used whole if it is
     /// short.</summary>
     public static string Serial(string number) =>
         Ending().Match(number) is { Success: true } ending ? (ending.Groups[1].Length > 1 ? ending.Groups[1].Value : ending.Value)
         : number.Length is > 0 and <= Short ? number
         : NoNumber;
 
-    /// <summary>A notice with a number such as orders have.</summary>
+    /// <summary>An example notice, with a number in the form that orders have.</summary>
     public static OutsideNotice Example(string kind, DateTimeOffset at) => new(kind, "yellow", $"督〔{BeijingTime.DayOf(at).Year}〕00001号", "", null, []);
 
-    /// <summary>What a channel sends: the words with its signature, or what fills its template.</summary>
+    /// <summary>Builds what a channel sends: the text with the channel's signature, or the values for its template.</summary>
     public static string For(MessageChannel channel, string template, MessageKind kind, OutsideNotice notice, DateTimeOffset at) =>
         MessageChannel.HasTemplate(channel.Kind)
             ? TemplateParameters.Fill(channel.Settings.Parameters, kind, notice, at)
             : Sign(Fill(template, kind, notice, at), channel.Settings.Signature);
 
-    /// <summary>The words with the signature of a channel in the place of the usual one. Carriers deliver only what begins with a registered one.</summary>
+    /// <summary>Replaces the default signature with the channel's. Carriers deliver only texts that begin with a registered signature.</summary>
     public static string Sign(string text, string signature) => signature.Length == 0 ? text : $"【{signature}】{Signature().Replace(text, "", 1)}";
 
-    /// <summary>The places there are, as people write them.</summary>
+    /// <summary>The valid placeholders, as users write them.</summary>
     public static string Known => string.Join("、", Places.Select(place => $"{{{place}}}"));
 
-    /// <summary>Places in a text that are none.</summary>
+    /// <summary>Lists the placeholders in a text that are not valid.</summary>
     public static IReadOnlyList<string> Unknown(string text) =>
         [.. Place().Matches(text).Where(place => !Places.Contains(place.Groups[1].Value)).Select(place => place.Value).Distinct()];
 

@@ -21,7 +21,7 @@ internal enum MessageState
     [Label("已发送", Tone.Good)]
     Sent,
 
-    /// <summary>已送达: the gateway reports that the telephone got it.</summary>
+    /// <summary>已送达: the gateway reports that the telephone got the message.</summary>
     [Label("已送达", Tone.Good)]
     Delivered,
 
@@ -29,12 +29,12 @@ internal enum MessageState
     [Label("未送达", Tone.Bad)]
     Undelivered,
 
-    /// <summary>发送失败: not tried again until somebody says so.</summary>
+    /// <summary>发送失败: not tried again until somebody resends it.</summary>
     [Label("发送失败", Tone.Bad)]
     Dead,
 }
 
-/// <summary>One message to one contact. Kept as it was sent.</summary>
+/// <summary>One message to one contact, stored as it was sent.</summary>
 internal sealed class OutsideMessage : IDivisionScoped
 {
     public long Position { get; init; }
@@ -57,15 +57,17 @@ internal sealed class OutsideMessage : IDivisionScoped
     public MessageState State { get; set; }
     public DateTimeOffset MadeAt { get; init; }
 
-    /// <summary>When it is tried next; while it is on its way, when another may take it over; null once it is through.</summary>
+    /// <summary>The time of the next attempt; while the message is being sent, the time at which another process may take it over; null once it is
+    /// finished.</summary>
     public DateTimeOffset? NextAt { get; set; }
     public int Attempts { get; set; }
     public DateTimeOffset? SentAt { get; set; }
 
-    /// <summary>What names it in later reports of the receiver: its number there, or the whole answer that holds it.</summary>
+    /// <summary>Identifies the message in the receiver's later reports: the receiver's number for it, or the whole response that contains that
+    /// number.</summary>
     public string? Reference { get; set; }
 
-    /// <summary>When the telephone was reported to have it.</summary>
+    /// <summary>When delivery to the telephone was reported.</summary>
     public DateTimeOffset? DeliveredAt { get; set; }
     public string? Fault { get; set; }
 }

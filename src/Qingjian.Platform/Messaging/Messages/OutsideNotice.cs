@@ -3,49 +3,48 @@ using Qingjian.Platform.Core.Events;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>Something that those who subscribed are to be told of outside the house. Tell it with the act that made it true
-/// (<c>act.Tell(new OutsideNotice(…))</c>): then neither is without the other. It carries no content of the matter: whoever is told signs in and
-/// reads.</summary>
+/// <summary>An event that subscribers are to be notified of outside this program. Publish it with the action that caused it (<c>audit.Publish(new
+/// OutsideNotice(…))</c>), so that neither exists without the other. It carries no content of the matter: the recipient signs in and reads.</summary>
 /// <param name="Kind">Code of a <see cref="MessageKind"/>, e.g. <c>order.issued</c>.</param>
 /// <param name="Level">blue, yellow, orange, red; empty where the matter has none.</param>
 /// <param name="Number">Number of the order, report or shift, as printed.</param>
-/// <param name="Division">Division code of the matter: who sees that area is told.</param>
+/// <param name="Division">Division code of the matter; subscribers who see that area are notified.</param>
 /// <param name="EnterpriseId">The enterprise it is about; null when about none.</param>
-/// <param name="To">Levels that are told: enterprise, county, city, province, ministry. Work groups of the area are always told.</param>
+/// <param name="To">The levels to notify: enterprise, county, city, province, ministry. Work groups of the area are always notified.</param>
 [StoredName("Qingjian.Platform.Messages.OutsideNotice")]
 public sealed record OutsideNotice(string Kind, string Level, string Number, string Division, string? EnterpriseId, IReadOnlyList<string> To)
 {
-    /// <summary>Page of the matter, e.g. <c>/orders/…</c>: whoever is told in person gets a link to it.</summary>
+    /// <summary>Page of the matter, e.g. <c>/orders/…</c>; a recipient who is notified personally gets a link to it.</summary>
     public string? Path { get; init; }
 
-    /// <summary>Work groups are not told: it is a matter of the enterprise alone.</summary>
+    /// <summary>True if work groups are not notified, because the matter concerns only the enterprise.</summary>
     public bool InPerson { get; init; }
 
-    /// <summary>The only post that is told, whatever its level; its mail bears the link too. Null for all who subscribed.</summary>
+    /// <summary>The only post to notify, whatever its level; its mail contains the link too. Null for all subscribers.</summary>
     public string? PostId { get; init; }
 
-    /// <summary>Scheme and host that this post uses, for the link where the house has no public address.</summary>
+    /// <summary>Scheme and host that this post uses, for the link where the installation has no public address.</summary>
     public string? Site { get; init; }
 }
 
-/// <summary>A kind of outside message that a room of the house tells.</summary>
+/// <summary>A kind of outside message that a module publishes.</summary>
 /// <param name="Code">Stable code.</param>
 /// <param name="Name">Chinese.</param>
 public sealed record MessageKind(string Code, string Name)
 {
-    /// <summary>The duty of those who may choose it; null for everybody.</summary>
+    /// <summary>The permission needed to choose this kind; null for everybody.</summary>
     internal Permission? Only { get; init; }
 
     /// <summary>Its name in at most <see cref="MessageText.Short"/> characters, for text services that allow a variable no more.</summary>
     internal string ShortName { get; init; } = Name[..Math.Min(Name.Length, MessageText.Short)];
 
-    /// <summary>The kind of the alarms about the installation itself, which leave also while the clock is held.</summary>
+    /// <summary>The kind of the alarms about the installation itself, which are sent even while the clock is held.</summary>
     internal const string SystemAlarm = "system.alarm";
 
     /// <summary>What the number of a notice ends in when its matter is over. A short variable has no room for it, so the short name says it.</summary>
     internal const string Ended = "已解除";
 
-    /// <summary>The short name of such a notice; null for a kind that has none.</summary>
+    /// <summary>The short name of a notice whose matter has ended; null for a kind that has none.</summary>
     internal string? ShortNameWhenEnded { get; init; }
 
     internal string ShortNameOf(OutsideNotice notice) => notice.Number.EndsWith(Ended, StringComparison.Ordinal) ? ShortNameWhenEnded ?? ShortName : ShortName;
@@ -55,7 +54,7 @@ public sealed record MessageKind(string Code, string Name)
     internal bool IsFor(Caller caller) => Only is not { } permission || caller.May(permission);
 }
 
-/// <summary>Registration of kinds, in the module that tells them.</summary>
+/// <summary>Registers message kinds; called by the module that publishes them.</summary>
 public static class MessageKinds
 {
     /// <summary>Makes a kind known, so that posts can subscribe to it and its words can be edited. A name of more than six characters needs a

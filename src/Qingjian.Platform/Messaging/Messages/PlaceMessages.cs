@@ -6,8 +6,8 @@ using Qingjian.Platform.Messaging.Live;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>Puts a message into the outbox for each contact who wants a notice. Heard once, also after a crash: the receipt is in the same
-/// transaction.</summary>
+/// <summary>Puts a message into the outbox for each contact who wants a notice. Each notice is handled once, even after a crash, because the receipt is in the
+/// same transaction.</summary>
 [StoredName("Qingjian.Platform.Messages.PlaceMessages", Title = "生成外发消息")]
 internal sealed class PlaceMessages(
     PlatformDb db,

@@ -6,18 +6,18 @@ namespace Qingjian.Platform.Messaging.Messages;
 /// <summary>What became of a mail.</summary>
 public enum Posted
 {
-    /// <summary>The server has it.</summary>
+    /// <summary>The server accepted the mail.</summary>
     Taken,
 
-    /// <summary>Not now; it may go later.</summary>
+    /// <summary>The mail was not sent now; it may be sent later.</summary>
     Later,
 
-    /// <summary>It never will: there is no such mailbox.</summary>
+    /// <summary>The mail can never be sent: there is no such mailbox.</summary>
     Never,
 }
 
-/// <summary>Mails to people who are no users of the house, over its mail channel. They stand in no record of messages, so that nobody in the house
-/// learns who is told of what.</summary>
+/// <summary>Mails to people who are not users of the installation, over its mail channel. They appear in no record of messages, so that no user learns who is
+/// notified of what.</summary>
 public sealed class PublicMail
 {
     private readonly PlatformDb db;

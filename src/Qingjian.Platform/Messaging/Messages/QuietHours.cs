@@ -3,7 +3,7 @@ namespace Qingjian.Platform.Messaging.Messages;
 /// <summary>静默时段: messages wait for its end, none is lost. The hours are Beijing time; a stretch over midnight is meant as it reads (22:00 to 07:00).</summary>
 internal static class QuietHours
 {
-    /// <summary>When a message may leave; the instant itself outside the quiet hours, or for a level that passes.</summary>
+    /// <summary>When a message may be sent: the given instant itself if it is outside the quiet hours or the level is exempt.</summary>
     public static DateTimeOffset Leave(DateTimeOffset at, MessageChannel channel, string level)
     {
         if (Read(channel.QuietFrom) is not { } from || Read(channel.QuietTo) is not { } to || from == to)

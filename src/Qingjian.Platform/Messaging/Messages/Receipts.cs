@@ -6,7 +6,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>Where a text gateway reports what became of the messages it took. The key in the address says that it is this gateway.</summary>
+/// <summary>The endpoint where a text gateway reports the delivery of the messages it accepted. The key in the address authenticates the gateway.</summary>
 internal static class Receipts
 {
     private const int LongestBody = 1 << 20;
@@ -14,7 +14,7 @@ internal static class Receipts
     // Carriers report within 72 hours.
     private static readonly TimeSpan Latest = TimeSpan.FromDays(4);
 
-    /// <summary>What the services want to read: Aliyun a number in code, Tencent a 0 in result.</summary>
+    /// <summary>The acknowledgement that the services expect: Aliyun a number in code, Tencent a 0 in result.</summary>
     [StableSchema("ReceiptAnswer")]
     internal sealed record Heard(int Code, string Msg, int Result, string Errmsg);
 
@@ -28,7 +28,8 @@ internal static class Receipts
     /// <summary>A key that nobody guesses.</summary>
     public static string NewKey() => Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
 
-    /// <summary>The address that the administrator enters with the gateway, below that of the house; null when the channel has no key that opens.</summary>
+    /// <summary>The address that the administrator enters at the gateway, relative to the installation's address; null when the channel has no key that can be
+    /// decrypted.</summary>
     public static string? PathOf(MessageChannel channel, SecretBox box) => KeyOf(channel, box) is { } key ? $"/api/messages/receipts/{channel.Id}/{key}" : null;
 
     [Signals("messages")]
@@ -49,7 +50,8 @@ internal static class Receipts
         var since = db.Now - Latest;
         var sent = await db.Messages.Where(m => m.ChannelId == channelId && m.State == MessageState.Sent && m.SentAt > since).ToListAsync(ct);
         foreach (var report in reports)
-            // One that was settled before, or that another program sent, is none of these: the gateway need not repeat it.
+            // A report about a message that is already settled, or that another program sent, matches nothing. It is still acknowledged, so that the gateway
+            // need not repeat it.
             if (sent.Find(report.IsAbout) is { } message)
             {
                 sent.Remove(message);

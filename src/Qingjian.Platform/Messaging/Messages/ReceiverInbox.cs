@@ -5,7 +5,7 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>Tells the system administrator of certificates that end soon or are refused.</summary>
+/// <summary>Notifies the system administrator of certificates that expire soon or are refused.</summary>
 internal sealed class ReceiverInbox(PlatformDb db, Certificates certificates, TimeProvider clock) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["系统"];

@@ -1,12 +1,11 @@
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>Makers hand out the address of a robot as a whole, with its key inside; whoever has it can write to the group. So the key is cut out and
-/// sealed.</summary>
+/// <summary>Providers issue a robot's address with its key inside, and whoever has it can write to the group. So the key is cut out and sealed.</summary>
 internal static partial class RobotAddress
 {
     private const string Place = "{密钥}";
 
-    /// <summary>The address with a place for the key, and the key; null when it holds none.</summary>
+    /// <summary>Returns the address with a placeholder for the key, and the key; the key is null if the address contains none.</summary>
     public static (string Url, string? Key) Split(ChannelKind kind, string url)
     {
         var pattern = kind switch
@@ -21,7 +20,7 @@ internal static partial class RobotAddress
             : (url, null);
     }
 
-    /// <summary>Whether an address of the makers lacks the key and a place for it.</summary>
+    /// <summary>Whether a provider's address lacks both the key and a placeholder for it.</summary>
     public static bool LacksKey(ChannelKind kind, string url) =>
         Makers().IsMatch(url) && !url.Contains(Place, StringComparison.Ordinal) && Split(kind, url).Key is null;
 

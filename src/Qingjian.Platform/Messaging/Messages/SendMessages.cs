@@ -6,8 +6,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>Empties the outbox: takes each due message, hands it over, and writes what came of it. A message that was under way when the
-/// program died is taken again after its lease: so a receiver may get one twice (the mail's Message-ID tells), but never none.</summary>
+/// <summary>Empties the outbox: takes each due message, hands it over, and records the result. A message that was being sent when the program died is taken
+/// again after its lease, so a receiver may get it twice (the mail's Message-ID shows this), but it is never lost.</summary>
 internal sealed class SendMessages(
     IServiceScopeFactory scopes,
     MainDatabase database,
@@ -21,12 +21,12 @@ internal sealed class SendMessages(
     ILogger<SendMessages> log
 ) : BackgroundService
 {
-    /// <summary>Name of its lease.</summary>
+    /// <summary>The name of this service's lease.</summary>
     public const string Work = "messages";
     private static readonly TimeSpan LookAgain = TimeSpan.FromSeconds(5);
     private readonly SemaphoreSlim one = new(1, 1);
 
-    // One message of each channel at a time, all channels beside each other: a receiver that is slow holds up nobody else.
+    // Each channel sends one message at a time, and all channels run in parallel, so a slow receiver delays nobody else.
     private readonly Dictionary<string, Task> underWay = [];
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
@@ -54,14 +54,14 @@ internal sealed class SendMessages(
         await Task.WhenAll(underWay.Values);
     }
 
-    /// <summary>Tries every message that may leave now, and ends when all are through.</summary>
+    /// <summary>Tries every message that is due now, and returns when all attempts have finished.</summary>
     public async Task Step(CancellationToken ct)
     {
         while (await Begin(ct) is { Count: > 0 } sending)
             await Task.WhenAll(sending);
     }
 
-    // Takes up the next message of each channel that is free; answers with all that is under way.
+    // Starts the next message of each free channel, and returns all sends in progress.
     private async Task<List<Task>> Begin(CancellationToken ct)
     {
         await one.WaitAsync(ct);
@@ -78,7 +78,7 @@ internal sealed class SendMessages(
             var free = waiting.Count == 0 ? [] : await Free(db, now).Where(channel => waiting.Contains(channel.Id)).AsNoTracking().ToListAsync(ct);
             foreach (var channel in free)
             {
-                // Behind a long row the most urgent does not wait for its turn.
+                // In a long queue the most urgent message goes first.
                 var row = due.Where(message => message.ChannelId == channel.Id).OrderByDescending(message => message.Level == "red");
                 if (await row.ThenBy(message => message.NextAt).Select(message => message.Id).FirstOrDefaultAsync(ct) is { } next)
                     _ = LookAfter(underWay[channel.Id] = Carry(channel, next, ct), MessageChannel.PaceOf(channel.Kind));
@@ -98,7 +98,7 @@ internal sealed class SendMessages(
         return db.Channels.Where(channel => channel.FreeAt == null || channel.FreeAt <= now || channel.FreeAt > impossible);
     }
 
-    // Once the channel is free again there may be more for it.
+    // Wakes the sending loop once the channel is free again, since it may have more messages.
     private async Task LookAfter(Task sending, TimeSpan pace)
     {
         await sending;
@@ -128,7 +128,8 @@ internal sealed class SendMessages(
         await using var scope = scopes.AsSystem();
         var db = scope.ServiceProvider.GetRequiredService<PlatformDb>();
         var now = clock.GetUtcNow();
-        // Another program on the same house may be at it: whoever moves the robot's next moment and the message's lease first has it.
+        // Another program of the same installation may be sending too: the first to advance the robot's next sending time and the message's lease gets the
+        // message.
         DateTimeOffset? free = now + MessageChannel.PaceOf(channel.Kind);
         if (free > now && await Free(db, now).Where(c => c.Id == channel.Id).ExecuteUpdateAsync(set => set.SetProperty(c => c.FreeAt, free), ct) == 0)
             return;
@@ -153,7 +154,7 @@ internal sealed class SendMessages(
         await db.Commit(Settle(message, channel, came, now, options.Value.Waits), ct);
     }
 
-    // A message may have waited past a last day: through the quiet hours, or for another attempt.
+    // The recipient's last day may have passed while the message waited for the quiet hours to end or for another attempt.
     private static async Task<bool> ReceiverLeft(OutsideMessage message, PlatformDb db, IServiceProvider services, CancellationToken ct)
     {
         if (message.Test)

@@ -6,14 +6,15 @@ internal enum RefusalSort
     /// <summary>Tried again later.</summary>
     Passing,
 
-    /// <summary>The same each time until somebody mends the cause.</summary>
+    /// <summary>Refused each time until somebody fixes the cause.</summary>
     Final,
 
-    /// <summary>All were sent too fast: the channel rests.</summary>
+    /// <summary>Messages were sent too fast, so the channel pauses.</summary>
     Rate,
 }
 
-/// <summary>The codes by which a text service refuses, in Chinese and sorted. A code that is not named counts as what stands before its last dot.</summary>
+/// <summary>The refusal codes of a text service, each with its Chinese text and its category. An unlisted code is looked up by the part before its last
+/// dot.</summary>
 internal sealed class ServiceRefusals(IReadOnlyDictionary<string, (string Says, RefusalSort Sort)> known)
 {
     private static readonly TimeSpan Rest = TimeSpan.FromMinutes(1);

@@ -11,7 +11,7 @@ internal static partial class SubscriptionActions
     /// <param name="ChannelId">Over which channel.</param>
     /// <param name="Address">Mail address or number; not asked of a robot.</param>
     /// <param name="Kinds">Codes of kinds; empty for all.</param>
-    /// <param name="LeastLevel">Nothing below: blue, yellow, orange, red; empty for all.</param>
+    /// <param name="LeastLevel">The lowest level that is sent: blue, yellow, orange, red; empty for all.</param>
     /// <param name="Group">Name of the work group; only an administrator may name one.</param>
     /// <param name="Division">Area that the group watches.</param>
     internal sealed record Request(

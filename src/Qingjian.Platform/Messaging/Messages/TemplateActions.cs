@@ -4,11 +4,11 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>Words of each kind of message; the usual ones until an administrator changes them.</summary>
+/// <summary>The text of each kind of message; the default applies until an administrator changes it.</summary>
 internal static class TemplateActions
 {
-    /// <param name="Version">Version the page was shown; 0 while the usual words hold.</param>
-    /// <param name="Text">The words with their places.</param>
+    /// <param name="Version">The version that the page showed; 0 while the default text applies.</param>
+    /// <param name="Text">The text with its placeholders.</param>
     internal sealed record Request(long Version, string Text);
 
     internal sealed record View(string Kind, string Name, long Version, string Text, bool Usual, string Sample, string? ChangedBy, DateTimeOffset? ChangedAt);

@@ -1,12 +1,12 @@
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>What fills the places of a template that lies with a text service. An administrator writes them as <c>kind={类别}，number={编号}</c>, or without
-/// names where the service counts them.</summary>
+/// <summary>The values for the variables of a template that is stored with a text service. An administrator writes them as <c>kind={类别}，number={编号}</c>, or
+/// without names if the service takes them by position.</summary>
 internal static class TemplateParameters
 {
     private static readonly char[] Between = [',', '，', ';', '；', '、', '\n'];
 
-    // Its date is as long as a date gets.
+    // An instant whose formatted date has the greatest possible length.
     private static readonly DateTimeOffset LongestDate = new(2026, 12, 28, 10, 30, 0, TimeSpan.FromHours(8));
 
     /// <summary>The values of one message. None is empty: the services refuse that, and Tencent's would move up by one.</summary>
@@ -32,7 +32,7 @@ internal static class TemplateParameters
                 + "请改用{简称}、{序号}、{日期}、{时刻}，每个变量只放一项；服务方已为本单位放宽的，请填写“变量字数上限”。";
     }
 
-    /// <summary>Fills a message anew before it is sent again, since the mended channel may have other variables.</summary>
+    /// <summary>Fills a message again before it is resent, since the corrected channel may have other variables.</summary>
     public static void Refill(OutsideMessage message, MessageChannel channel, IEnumerable<MessageKind> kinds)
     {
         var notice = new OutsideNotice(message.Kind, message.Level, message.Number, message.Division, message.EnterpriseId, []);
@@ -40,7 +40,7 @@ internal static class TemplateParameters
             message.Text = Fill(channel.Settings.Parameters, MessageKind.Among(kinds, message.Kind), notice, message.MadeAt);
     }
 
-    /// <summary>One a line, as they are filled in and kept with the message: what is filled in has no line end.</summary>
+    /// <summary>Puts one parameter on each line, the form in which they are filled in and stored with the message; the values contain no line ends.</summary>
     public static string Lines(string parameters) => string.Join('\n', Split(parameters, Between));
 
     /// <summary>Names and values of a filled text; a name is empty where none was written.</summary>
@@ -50,7 +50,7 @@ internal static class TemplateParameters
                 .Select(line => line.IndexOf('=', StringComparison.Ordinal) is var at and > 0 ? (line[..at].Trim(), line[(at + 1)..].Trim()) : ("", line)),
         ];
 
-    /// <summary>What is wrong with them; null when nothing.</summary>
+    /// <summary>Validates the parameters; null when they are valid.</summary>
     /// <param name="parameters">As the administrator wrote them.</param>
     /// <param name="named">Whether the service asks for names.</param>
     public static Refusal? Wrong(string parameters, bool named)

@@ -91,7 +91,7 @@ internal static class TencentSms
         return $"TC3-HMAC-SHA256 Credential={account}/{scope}, SignedHeaders={signed}, Signature={signature}";
     }
 
-    /// <summary>What the service made of it; null when the answer is none of its own.</summary>
+    /// <summary>Reads the service's result; null when the response is not in the service's format.</summary>
     public static DeliveryResult? Read(JsonElement answer)
     {
         if (!answer.TryGetProperty("Response", out var response))

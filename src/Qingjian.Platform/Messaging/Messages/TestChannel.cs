@@ -10,12 +10,13 @@ internal static class TestChannel
     private const string UsualKind = "order.overdue";
 
     /// <param name="Address">Mail address or number to send to; not asked of a robot.</param>
-    /// <param name="Kind">Kind of message whose words are tried: a robot may ask for a keyword that an edited template lacks. Null for the usual ones.</param>
+    /// <param name="Kind">The kind of message whose text is tested: a robot may require a keyword that an edited template lacks. Null for the default
+    /// text.</param>
     internal sealed record Request(string? Address, string? Kind = null);
 
     /// <param name="Sent">Whether the receiver took it.</param>
     /// <param name="Fault">Why not.</param>
-    /// <param name="Text">What was said.</param>
+    /// <param name="Text">The text that was sent.</param>
     internal sealed record Result(bool Sent, string? Fault, string Text);
 
     public static void Map(RouteGroupBuilder channels) => channels.MapPost("/{id}/test", Handle).Requires(Permission.ManageSettings).WithSummary("测试消息通道");
@@ -29,7 +30,7 @@ internal static class TestChannel
             return SubscriptionActions.NoAddress(channel.Kind);
         var template = request.Kind is { } kind ? (await db.Templates.AsNoTracking().FirstOrDefaultAsync(t => t.Kind == kind, ct))?.Text : null;
         var notice = new OutsideNotice("test", "", "测试", db.Caller.Division, null, []);
-        // A text service judges each value, so only those of a real message prove anything.
+        // A text service validates each value, so only the values of a real message prove anything.
         var (named, said) = MessageChannel.IsText(channel.Kind)
             ? (MessageKind.Among(kinds, request.Kind ?? UsualKind), await Latest(request.Kind ?? UsualKind, db, ct))
             : (new MessageKind("test", "通道测试"), notice);

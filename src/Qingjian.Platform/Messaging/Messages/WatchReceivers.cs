@@ -4,7 +4,7 @@ using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>Looks at the certificates of receivers before a message needs them: an alarm in the night is no time to learn that one has ended.</summary>
+/// <summary>Checks the certificates of receivers before a message needs them, so that an expired one is not discovered only during an alarm at night.</summary>
 [Job("检查消息通道的证书", InEach = NodeRoles.Web)]
 internal sealed class WatchReceivers(PlatformDb db, MessageSender sender, ILogger<WatchReceivers> log) : IRecurringJob
 {
@@ -17,7 +17,7 @@ internal sealed class WatchReceivers(PlatformDb db, MessageSender sender, ILogge
             {
                 await sender.Look(channel, ct);
             }
-            // Whoever cannot be reached now is told of when a message fails.
+            // A receiver that cannot be reached now is reported when a message fails.
             catch (Exception fault) when (!ct.IsCancellationRequested)
             {
                 log.LogDebug(fault, "{Host} could not be looked at.", channel.Host);

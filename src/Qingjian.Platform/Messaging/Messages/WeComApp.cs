@@ -4,13 +4,13 @@ using static Qingjian.Platform.Messaging.Messages.RefusalSort;
 
 namespace Qingjian.Platform.Messaging.Messages;
 
-/// <summary>企业微信应用消息: a text to one member, from an application that the bureau made there. Each call shows a token that the secret was exchanged for;
-/// it holds two hours, or less when the maker wants it so.</summary>
+/// <summary>企业微信应用消息: sends a text to one member, from an application that the bureau created in WeCom. Each call carries a token obtained for the secret; it
+/// is valid for two hours, or less if WeCom so decides.</summary>
 internal sealed class WeComApp(TimeProvider clock)
 {
     public const string Url = "https://qyapi.weixin.qq.com";
 
-    /// <summary>The token holds no more, or never did.</summary>
+    /// <summary>Error codes for a token that has expired or was never valid.</summary>
     private static readonly string[] Stale = ["40014", "42001"];
 
     private static readonly ServiceRefusals Refusals = new(
@@ -38,7 +38,7 @@ internal sealed class WeComApp(TimeProvider clock)
     /// <param name="channel">The application.</param>
     /// <param name="secret">Its secret.</param>
     /// <param name="message">To the member whose account is the address.</param>
-    /// <param name="call">Sends a request and reads the answer, which is null where it is none of the service's own.</param>
+    /// <param name="call">Sends a request and reads the response; the reader returns null if the response is not in the service's format.</param>
     public async Task<DeliveryResult> Deliver(
         MessageChannel channel,
         string secret,
@@ -50,7 +50,7 @@ internal sealed class WeComApp(TimeProvider clock)
         var key = (settings.UserName, secret);
         for (var again = false; ; again = true)
         {
-            // Whoever asks for a token too often is shut out.
+            // WeCom blocks a client that requests tokens too often.
             var token = held.TryGetValue(key, out var pass) && pass.Until > clock.GetUtcNow() ? pass.Token : null;
             if (token is null)
             {
@@ -106,7 +106,7 @@ internal sealed class WeComApp(TimeProvider clock)
         if (!answer.TryGetProperty("access_token", out var token) || token.GetString() is not { Length: > 0 } text)
             return null;
         var seconds = answer.TryGetProperty("expires_in", out var left) && left.TryGetInt32(out var told) ? told : 0;
-        // Given back a little early: it may end on the way.
+        // The token is discarded a little early, because it could expire during a request.
         held[key] = (text, clock.GetUtcNow().AddSeconds(seconds - 60));
         return text;
     }

@@ -13,14 +13,14 @@ public interface IPartnerRows
     /// <summary>Most bytes of the attachments of one parcel.</summary>
     const int MaxAttached = 25 << 20;
 
-    /// <summary>What the caller's area has for the partner: the clues that it has handed over, and how those stand that it got.</summary>
+    /// <summary>What the caller's area has to send to the partner: the clues it handed over, and the status of those it received.</summary>
     IReportable For(Partner partner);
 
-    /// <summary>What a row that came has led to.</summary>
+    /// <summary>Finds the outcome of a received row.</summary>
     Task<TakenRow> Taken(PartnerRow row, CancellationToken ct);
 }
 
-/// <summary>A row that came from a partner. It is told once its parcel has passed every check.</summary>
+/// <summary>A row received from a partner. It is published once its parcel has passed every check.</summary>
 /// <param name="Division">Code of the bureau that received it.</param>
 /// <param name="From">Who signed it.</param>
 /// <param name="Cells">Its texts by their headings.</param>
@@ -28,7 +28,7 @@ public interface IPartnerRows
 [StoredName("PartnerRow")]
 public sealed record PartnerRow(string Division, Partner From, Dictionary<string, string> Cells, IReadOnlyList<string> FileIds);
 
-/// <summary>With neither of its texts, the row is still being entered.</summary>
+/// <summary>The outcome of a received row. While both values are null, the row is still being entered.</summary>
 /// <param name="Path">Page of the clue that it made or answered.</param>
 /// <param name="Refused">Why it could do neither, in Chinese.</param>
 public sealed record TakenRow(string? Path, string? Refused);

@@ -9,7 +9,7 @@ using Qingjian.Platform.Files.Sheets;
 
 namespace Qingjian.Platform.Operations.AuditLog;
 
-/// <summary>The audit administrator's desk: reads, never writes.</summary>
+/// <summary>The audit administrator's endpoints: they read, and never write.</summary>
 internal static class AuditEndpoints
 {
     internal sealed record View(
@@ -31,10 +31,10 @@ internal static class AuditEndpoints
     }
 
     /// <param name="Person">Part of a name.</param>
-    /// <param name="ObjectType">Kind of thing, e.g. <c>case</c>.</param>
-    /// <param name="ObjectId">One thing.</param>
+    /// <param name="ObjectType">Entity type, e.g. <c>case</c>.</param>
+    /// <param name="ObjectId">Id of one entity.</param>
     /// <param name="Kind">Kind of act, e.g. <c>case.decide</c>.</param>
-    /// <param name="Days">Only so many last Beijing days, today included; not heeded beside <c>from</c> or <c>to</c>.</param>
+    /// <param name="Days">Only this many most recent Beijing days, today included; ignored if <c>from</c> or <c>to</c> is given.</param>
     internal sealed record Filter(string? Person = null, string? ObjectType = null, string? ObjectId = null, string? Kind = null, int? Days = null);
 
     private const int MaxDays = 36_500,
@@ -42,7 +42,7 @@ internal static class AuditEndpoints
 
     private static readonly Orders<AuditRow> Orders = new("-position") { ["position"] = r => r.Position, ["at"] = r => r.At };
 
-    // An informant's file is named as it is called now: the name under which it was sent is sealed.
+    // An informant's file is shown under its current name, because its original name is sealed.
     private static Expression<Func<AuditRow, View>> Row(PlatformDb db) =>
         r => new View(
             r.Position,
@@ -92,7 +92,7 @@ internal static class AuditEndpoints
         CancellationToken ct
     )
     {
-        // Only what was there when it was asked for: the export itself is a record too.
+        // Exports only the records that existed at the request, because the export itself adds a record.
         var last = await db.Audit.MaxAsync(r => (long?)r.Position, ct);
         var rows = await (await Rows(db, await superiors.Hold(Role.AuditAdministrator, ct), query, filter, ct))
             .Where(r => r.Position <= last)
@@ -115,7 +115,7 @@ internal static class AuditEndpoints
         return TypedResults.Ok(await rows.WhereEquals(r => r.Result, query.State).PageOf(total, query, Orders, Row(db), counts, ct));
     }
 
-    // What the house did by itself, and what strangers tried, has no area and may name anybody.
+    // Records of the system's own actions and of anonymous attempts have no area and may name anybody.
     private static async Task<IQueryable<AuditRow>> Rows(PlatformDb db, bool hasSuperior, ListQuery query, Filter filter, CancellationToken ct)
     {
         var scope = db.Caller.Division;
@@ -130,11 +130,11 @@ internal static class AuditEndpoints
             .Between(Bounded(query, filter.Days, db.Today), r => r.At);
         if (query.Text is not { } text)
             return rows;
-        // A search index would cost every act, so the records of the asked days are read, and where few match, only once.
+        // A search index would slow down every action, so the records of the requested days are scanned, and where few match, only once.
         var found = await rows.Select(r => r.Position).Take(FewMatches).ToListAsync(ct);
         if (found.Count < FewMatches)
             rows = db.Audit.AsNoTracking().Where(r => found.Contains(r.Position));
-        // What is hidden in a line must not find it either.
+        // A search must not match the text that is masked in a record.
         var masked = await rows.Where(r => KeptLines.Types.Contains(r.ObjectType) || db.Set<InformantFile>().Any(file => file.Id == r.ObjectId))
             .Select(Row(db))
             .ToListAsync(ct);
@@ -145,7 +145,7 @@ internal static class AuditEndpoints
         return hidden.Count == 0 ? rows : rows.Where(r => !hidden.Contains(r.Position));
     }
 
-    // SQLite takes the index of times only for days that have both ends; with one it reads every record.
+    // SQLite uses the time index only for a range with both ends; with one end it reads every record.
     private static ListQuery Bounded(ListQuery query, int? days, DateOnly today)
     {
         var from = query is { From: null, To: null } && days is > 0 and <= MaxDays ? today.AddDays(1 - days.Value) : query.From;

@@ -5,12 +5,12 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Operations.Cluster;
 
-/// <summary>"Look again" between the programs of a house, by <c>LISTEN</c> and <c>NOTIFY</c>. News carries a topic and at most ids. Told many times
-/// within 50 ms it may be heard once; what is told while a line is broken is lost, so after a break every listener is called. A program that serves
-/// alone tells and hears nothing.</summary>
+/// <summary>Change notifications between the programs of an installation, by <c>LISTEN</c> and <c>NOTIFY</c>. A notification carries a topic and at most ids.
+/// Sent many times within 50 ms, it may be received once; what is sent while a connection is broken is lost, so after a break every handler is called. A
+/// standalone program sends and receives nothing.</summary>
 public sealed class ClusterNotifications(MainDatabase database, Node node, ILogger<ClusterNotifications> log) : BackgroundService
 {
-    /// <summary>So many bytes fit into one piece of news behind a short prefix. PostgreSQL refuses 8,000.</summary>
+    /// <summary>The most bytes that fit into one notification after a short prefix. PostgreSQL refuses 8,000.</summary>
     public const int Longest = 7800;
 
     private const string Commit = "commit";
@@ -23,7 +23,7 @@ public sealed class ClusterNotifications(MainDatabase database, Node node, ILogg
     private readonly ConcurrentQueue<(string Prefix, Action<string?> Hear)> listeners = new();
     private readonly WakeSignal signal = new();
 
-    /// <summary>Tells the other programs, soon and without waiting. Call it after the commit that it is about.</summary>
+    /// <summary>Notifies the other programs soon, without waiting. Call it after the commit that it is about.</summary>
     /// <param name="topic">Within <see cref="Longest"/>, such as <c>law</c> or <c>live.orders</c>.</param>
     public void Notify(string topic)
     {
@@ -31,13 +31,13 @@ public sealed class ClusterNotifications(MainDatabase database, Node node, ILogg
             signal.Ring();
     }
 
-    /// <summary>Hears what other programs tell, for as long as this one runs.</summary>
+    /// <summary>Subscribes to the notifications of other programs for as long as this program runs.</summary>
     /// <param name="prefix">The topic, or its beginning.</param>
     /// <param name="hear">Returns at once. Gets the rest of the topic, or null when anything may have been missed.</param>
     public void On(string prefix, Action<string?> hear) => listeners.Enqueue((prefix, hear));
 
-    /// <summary>Keeps something in this program's memory in step with the house: looks now, and again whenever another program tells the topic or news may
-    /// have been missed. A look that fails is repeated. In a program that serves alone it ends at once.</summary>
+    /// <summary>Keeps data in this program's memory in sync with the main database: reads now, and again whenever another program publishes the topic or
+    /// notifications may have been missed. A failed read is repeated. In a standalone program it returns at once.</summary>
     public async Task Follow(string topic, Func<CancellationToken, Task> look, CancellationToken ct)
     {
         if (!node.Clustered)
@@ -74,7 +74,7 @@ public sealed class ClusterNotifications(MainDatabase database, Node node, ILogg
         while (!ct.IsCancellationRequested)
             try
             {
-                // News is worth nothing after a crash, so it does not wait for a disk or a standby.
+                // Notifications are useless after a crash, so the session does not wait for a disk or a standby.
                 await using var session = await database.OwnSession($"qingjian {node.Name} news", "-c synchronous_commit=off", ct);
                 await use(session, ct);
             }
@@ -96,7 +96,7 @@ public sealed class ClusterNotifications(MainDatabase database, Node node, ILogg
         await listen.ExecuteNonQueryAsync(ct);
         Deliver(null);
         while (true)
-            // Saying it again finds a line that went silent.
+            // Repeating LISTEN detects a connection that has silently died.
             if (!await session.WaitAsync(TimeSpan.FromSeconds(5), ct))
                 await listen.ExecuteNonQueryAsync(ct);
     }

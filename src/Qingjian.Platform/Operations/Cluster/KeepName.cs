@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Operations.Cluster;
 /// <summary>Holds the name of this program, so that no second one starts under it.</summary>
 internal sealed class KeepName(Node node, Leases leases) : BackgroundService
 {
-    // Longer than the lease of a machine that fell silent: the same program may be coming back.
+    // Longer than the lease of a machine that stopped responding, because the same program may be restarting.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 
     private string Work => $"program {node.Name}";

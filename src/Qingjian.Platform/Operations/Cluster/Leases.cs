@@ -4,9 +4,9 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Operations.Cluster;
 
-/// <summary>Gives a named work to one holder at a time, among all programs of the house. A lease ends with its program at once, and 15 s after
-/// its machine fell silent. A program that was frozen learns of the loss only when it wakes, so what must never happen twice is also guarded
-/// in the transaction that does it.</summary>
+/// <summary>Gives a named piece of work to one holder at a time, among all programs of the installation. A lease ends at once with its program, and 15 s after
+/// its machine fell silent. A program that was frozen learns of the loss only when it resumes, so what must never happen twice is also guarded in the
+/// transaction that does it.</summary>
 public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
 {
     private static readonly TimeSpan Renewal = TimeSpan.FromSeconds(3);
@@ -16,8 +16,8 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
     private NpgsqlConnection? session;
     private Timer? renewing;
 
-    /// <summary>The lease, or null when somebody holds it, in this program or another, or when the database cannot be asked. A
-    /// <see cref="RestoredCopy"/> gets only those that are taken <paramref name="forReading"/>, so it tells no facts and sends nothing.</summary>
+    /// <summary>Takes the lease; null when somebody holds it, in this program or another, or when the database cannot be reached. A <see cref="RestoredCopy"/>
+    /// gets only leases that are taken <paramref name="forReading"/>, so it publishes no events and sends nothing.</summary>
     public async Task<Lease?> TryTake(string name, CancellationToken ct, bool forReading = false)
     {
         if (database.Restored.OnlyReads && !forReading)
@@ -92,7 +92,7 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
         await mutex.WaitAsync();
         try
         {
-            // One that was lost keeps its name here until now, so that its work has ended before the same begins anew.
+            // A lost lease stays registered here until its release, so that its work has ended before the same work starts again.
             if (held.TryRemove(KeyValuePair.Create(lease.Name, lease)) && node.Clustered && !lease.Lost.IsCancellationRequested)
                 await Ask("SELECT pg_advisory_unlock(hashtextextended($1, 0))", lease.Name);
         }
@@ -117,7 +117,7 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
         }
     }
 
-    // Never cancelled: a question that is cut off may have taken the lock all the same.
+    // Never cancelled: an interrupted query may still have taken the lock.
     private async Task<bool> Ask(string sql, string name)
     {
         try
@@ -142,7 +142,7 @@ public sealed class Leases(MainDatabase database, Node node) : IAsyncDisposable
             await ended.DisposeAsync();
     }
 
-    /// <summary>Lets go of all.</summary>
+    /// <summary>Releases all leases.</summary>
     public async ValueTask DisposeAsync()
     {
         await mutex.WaitAsync();
@@ -160,15 +160,15 @@ public sealed class Lease : IAsyncDisposable
 
     internal Lease(string name, Func<Lease, Task> release) => (Name, this.release) = (name, release);
 
-    /// <summary>Of the work.</summary>
+    /// <summary>The name of the work.</summary>
     public string Name { get; }
 
-    /// <summary>Cancelled when the line to the database broke: another program may hold the lease now.</summary>
+    /// <summary>Cancelled when the connection to the database broke: another program may hold the lease now.</summary>
     public CancellationToken Lost => lost.Token;
 
-    // On another thread: whoever listens may give his lease back, and would wait for the one who tells him.
+    // Cancels on another thread: a listener may release its lease, which would otherwise wait for the caller of this method.
     internal void Lose() => _ = lost.CancelAsync();
 
-    /// <summary>Gives it back.</summary>
+    /// <summary>Releases the lease.</summary>
     public async ValueTask DisposeAsync() => await release(this);
 }

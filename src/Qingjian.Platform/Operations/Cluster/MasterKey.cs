@@ -2,8 +2,8 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Operations.Cluster;
 
-/// <summary>The one secret of a cluster that lies outside its database: the file that <c>Storage:MasterKey</c> names, the same on every machine.
-/// What is wrong with it is an <see cref="OptionsValidationException"/> in words.</summary>
+/// <summary>The only secret of a cluster that is stored outside its database: the file that <c>Storage:MasterKey</c> names, the same on every machine. Any
+/// problem with it is thrown as an <see cref="OptionsValidationException"/> with a readable message.</summary>
 public sealed class MasterKey(IOptions<StorageOptions> options)
 {
     private const int Length = 32,
@@ -15,7 +15,7 @@ public sealed class MasterKey(IOptions<StorageOptions> options)
     /// <summary>Whether the setting names a file.</summary>
     public bool IsSet => options.Value.MasterKey is { Length: > 0 };
 
-    /// <summary>Writes a new one, for its owner alone.</summary>
+    /// <summary>Writes a new key file that only its owner can access.</summary>
     /// <exception cref="DataFolderException">The file is there already, or its folder is not.</exception>
     public static void Make(string path)
     {
@@ -31,10 +31,10 @@ public sealed class MasterKey(IOptions<StorageOptions> options)
         file.Flush(flushToDisk: true);
     }
 
-    /// <summary>32 bytes that every program of the house finds alike, and that tell nothing of the key or of another purpose.</summary>
+    /// <summary>32 bytes that are the same in every program of the installation, and that reveal nothing about the key or another purpose.</summary>
     public byte[] Derive(string purpose) => HKDF.DeriveKey(HashAlgorithmName.SHA256, key.Value, Length, info: Encoding.UTF8.GetBytes($"qingjian {purpose}"));
 
-    /// <summary>AES-GCM; it opens under the same name only.</summary>
+    /// <summary>Encrypts a secret with AES-GCM; it can be decrypted only under the same name.</summary>
     internal string Wrap(string name, string secret)
     {
         var plain = Encoding.UTF8.GetBytes(secret);

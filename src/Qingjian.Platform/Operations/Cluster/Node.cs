@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Operations.Cluster;
 
-/// <summary>This program, as one of those that serve the house.</summary>
+/// <summary>This program, as one of those that serve the installation.</summary>
 public sealed class Node(IOptions<ClusterOptions> options)
 {
     /// <summary>All kinds of work.</summary>
@@ -9,7 +9,7 @@ public sealed class Node(IOptions<ClusterOptions> options)
     /// <summary>Its roles as the setting names them; none for a program that serves alone.</summary>
     public IReadOnlyList<string> Roles => [.. Enum.GetValues<NodeRoles>().Where(role => Clustered && Plays(role)).Select(role => $"{role}".ToLowerInvariant())];
 
-    /// <summary>Whether other programs may serve the house beside it.</summary>
+    /// <summary>Whether other programs may serve the installation alongside this program.</summary>
     public bool Clustered => options.Value.Roles is not null;
 
     /// <summary>What operators and the other programs call it.</summary>

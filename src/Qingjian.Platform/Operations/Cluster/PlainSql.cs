@@ -10,14 +10,14 @@ internal static class PlainSql
 
     public static NpgsqlCommand Sql(this NpgsqlConnection session, string text, params object[] values) => With(new(text, session), values);
 
-    /// <summary>Runs it and lets go of it; gives the number of rows that it changed.</summary>
+    /// <summary>Runs and disposes of the command; returns the number of rows changed.</summary>
     public static async Task<int> Run(this NpgsqlCommand command, CancellationToken ct)
     {
         await using (command)
             return await command.ExecuteNonQueryAsync(ct);
     }
 
-    /// <summary>The same for callers that cannot wait otherwise; gives its first value, or null.</summary>
+    /// <summary>Runs and disposes of the command synchronously; returns its first value, or null.</summary>
     public static object? Value(this NpgsqlCommand command)
     {
         using (command)
@@ -36,7 +36,7 @@ internal static class PlainSql
         }
     }
 
-    /// <summary>For what takes as long as a table or a film is large.</summary>
+    /// <summary>Removes the timeout, for commands whose duration grows with the size of a table or a video.</summary>
     public static NpgsqlCommand Patient(this NpgsqlCommand command)
     {
         command.CommandTimeout = 0;

@@ -10,8 +10,8 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Operations.ClusterSetup;
 
-/// <summary>The first start of a cluster: carries keys, evidence log and files of a house that was served alone from its folder into the database, or
-/// begins a new log there. The mark of the cluster comes last, so one that was cut off begins again, and the folder stays as it was until then.</summary>
+/// <summary>The first start of a cluster: copies keys, evidence log and files of a standalone installation from its folder into the database, or begins a new
+/// log there. The cluster mark is written last, so an interrupted start begins again, and the folder stays as it was until then.</summary>
 internal sealed class FoundCluster(MainDatabase database, SharedKeys keys, LocalEvidenceLog own, SharedLog shared, SharedContents contents, IServiceScopeFactory scopes)
 {
     public async Task Run(Action<string> say, CancellationToken ct)
@@ -65,7 +65,7 @@ internal sealed class FoundCluster(MainDatabase database, SharedKeys keys, Local
         );
     }
 
-    // As the program that served alone would leave it: open under its lock, in step with the rows, and signed.
+    // Brings the log into the state in which the standalone program would leave it: open under its lock, consistent with the rows, and signed.
     private async Task<TransparencyLog> Settle(CancellationToken ct)
     {
         try

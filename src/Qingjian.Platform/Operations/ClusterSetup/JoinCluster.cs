@@ -5,13 +5,13 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Operations.ClusterSetup;
 
-/// <summary>What a start does so that several programs can serve one house.</summary>
+/// <summary>The start-up steps that let several programs serve one installation.</summary>
 public static class JoinCluster
 {
     private const long StartLock = 0x716A_7374_6172; // "qjstar"
 
-    /// <summary>Before the migrations: waits until no other program of the cluster is starting, and holds the others back until the turn is disposed of.
-    /// Refuses a wrong master key, and a program that would serve a cluster's house alone.</summary>
+    /// <summary>Before the migrations: waits until no other program of the cluster is starting, and holds the others back until the returned lock is disposed
+    /// of. Refuses a wrong master key, and a program that would serve a cluster's installation alone.</summary>
     /// <returns>Null for a program that serves alone.</returns>
     public static async Task<IAsyncDisposable?> TakeTurnToStart(this IServiceProvider services, Action<string> say, CancellationToken ct)
     {
@@ -40,13 +40,14 @@ public static class JoinCluster
         }
     }
 
-    /// <summary>Within the turn, when migrations wait: programs that still serve the house would go on writing by the old tables.</summary>
+    /// <summary>Under the start-up lock, when migrations are pending: programs that still serve the installation would go on writing with the old
+    /// schema.</summary>
     /// <exception cref="UnfitStoreException">Names those that have to be stopped.</exception>
     public static void DemandOthersStopped(this IServiceProvider services)
     {
         if (!services.GetRequiredService<Node>().Clustered)
             return;
-        // Each holds its name in the session of its leases.
+        // Each program has its name in the session of its leases.
         const string running = """
             SELECT regexp_replace(application_name, '^qingjian | leases$', '', 'g') FROM pg_stat_activity
             WHERE datname = current_database() AND application_name LIKE 'qingjian % leases' ORDER BY 1
@@ -57,7 +58,7 @@ public static class JoinCluster
             );
     }
 
-    /// <summary>After the migrations, within the turn. The first program of a cluster makes the house a cluster's.</summary>
+    /// <summary>After the migrations, under the start-up lock. The first program of a cluster converts the installation into a cluster.</summary>
     public static async Task JoinInstallation(this IServiceProvider services, Action<string> say, CancellationToken ct)
     {
         if (!services.GetRequiredService<Node>().Clustered)

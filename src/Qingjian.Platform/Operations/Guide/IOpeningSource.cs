@@ -69,7 +69,7 @@ public enum TrialStage
 /// <param name="Detail">One sentence that says why it matters.</param>
 /// <param name="Action">Word of the button that leads to its form, e.g. 导入人员名单.</param>
 /// <param name="Path">Console address of that form.</param>
-/// <param name="Duty">What a person must hold to mend it.</param>
+/// <param name="Duty">The permission needed to fix it.</param>
 public sealed record OpeningLack(string Title, string Detail, string Action, string Path, Permission Duty)
 {
     /// <summary>The stage at which the first case would stop because of it; null where a case gets through all the same.</summary>
@@ -82,21 +82,22 @@ public sealed record OpeningLack(string Title, string Detail, string Action, str
     public IReadOnlyList<TrialStage> AlsoStops { get; init; } = [];
 }
 
-/// <summary>How far one step of the opening has come. Several rooms may answer for one step: their counts are added, and the first gives unit, page and duty.
-/// </summary>
+/// <summary>The progress of one step of the opening guide. Several modules may report on one step: their counts are added, and the first gives unit, page and
+/// permission.</summary>
 /// <param name="Step">The step.</param>
-/// <param name="Ready">How many things are in order.</param>
-/// <param name="Of">How many there are; nought while nothing has been entered.</param>
+/// <param name="Ready">How many of the counted entities are in order.</param>
+/// <param name="Of">The total number; 0 while nothing has been entered.</param>
 /// <param name="Unit">What is counted, e.g. 个区域.</param>
 /// <param name="Summary">The present state in a few words, e.g. 4 个县区的边界都已载入; empty where the lacks say all.</param>
 /// <param name="Path">Console address of the page on which the step is done.</param>
-/// <param name="Duty">What a person must hold to do it.</param>
+/// <param name="Duty">The permission needed to do the step.</param>
 /// <param name="Lacks">What is missing, the weightiest first; empty when the step is done.</param>
 public sealed record OpeningPart(OpeningStep Step, int Ready, int Of, string Unit, string Summary, string Path, Permission Duty, IReadOnlyList<OpeningLack> Lacks);
 
-/// <summary>A room's share of the opening guide, worked out from its data. Register with <c>AddScoped&lt;IOpeningSource, …&gt;()</c>.</summary>
+/// <summary>A module's share of the opening guide, computed from its data. Register with <c>AddScoped&lt;IOpeningSource, …&gt;()</c>.</summary>
 public interface IOpeningSource
 {
-    /// <summary>Runs as the house, which sees every area. Administrators read the answer, so it holds counts and no names of enterprises or cases.</summary>
+    /// <summary>Runs as the system user, which sees every area. Administrators read the result, so it holds counts and no names of enterprises or
+    /// cases.</summary>
     Task<IReadOnlyList<OpeningPart>> Read(CancellationToken ct);
 }

@@ -5,10 +5,10 @@ using static Qingjian.Platform.Operations.Health.HealthLevel;
 
 namespace Qingjian.Platform.Operations.Health;
 
-/// <summary>What all programs share: the database, and what waits in it.</summary>
+/// <summary>The health of what all programs share: the database and its queues.</summary>
 internal sealed class BacklogHealth(PlatformDb db, MainDatabase database) : IHealthSource
 {
-    // Facts and entries pass within seconds.
+    // Events and evidence entries are normally processed within seconds.
     private static readonly TimeSpan Stuck = TimeSpan.FromMinutes(10),
         LogLag = TimeSpan.FromMinutes(5);
 

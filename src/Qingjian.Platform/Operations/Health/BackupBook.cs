@@ -35,20 +35,21 @@ public sealed class BackupNote
     /// <summary>What that check found wrong; null for nothing.</summary>
     public string? Mismatch { get; set; }
 
-    /// <summary>How many scheduled backups of one day the line stands for; time, place and size are those of the last. Null for any other.</summary>
+    /// <summary>How many scheduled backups of one day the line stands for; time, place and size are those of the last. Null for an unscheduled
+    /// backup.</summary>
     public int? Runs { get; init; }
 
     /// <summary>Bytes that these runs wrote to the backup disk; null for one that was asked for or failed.</summary>
     public long? Added { get; init; }
 
-    /// <summary>Why it is not in the second place; null where it is, or none is set.</summary>
+    /// <summary>Why the backup is not in the second location; null if it is there, or if none is set.</summary>
     public string? SecondFault { get; init; }
 
-    /// <summary>It, or its copy in the second place, was written to another disk than that of the data.</summary>
+    /// <summary>Whether the backup, or its copy in the second location, is on a different disk from the data.</summary>
     public bool OnOtherDisk { get; init; }
 }
 
-/// <summary>The list of backups and drills. Each line is an act in the audit trail: a backup holds all data and all keys.</summary>
+/// <summary>The list of backups and drills. Each row is an action in the audit log: a backup holds all data and all keys.</summary>
 public sealed class BackupBook
 {
     private readonly PlatformDb db;
@@ -58,10 +59,10 @@ public sealed class BackupBook
     private IQueryable<BackupNote> Newest =>
         db.Set<BackupNote>().AsNoTracking().OrderByDescending(note => note.Position).ThenByDescending(note => note.At).ThenByDescending(note => note.Id);
 
-    /// <summary>The newest, newest first.</summary>
+    /// <summary>Lists the latest backups, newest first.</summary>
     public Task<List<BackupNote>> Latest(int max, CancellationToken ct) => Newest.Take(max).ToListAsync(ct);
 
-    /// <summary>The newest that was made whole and not found damaged; null for none.</summary>
+    /// <summary>The newest backup that completed and was not found damaged; null if there is none.</summary>
     public Task<BackupNote?> LastGood(CancellationToken ct) => Newest.FirstOrDefaultAsync(note => note.Fault == null && note.Mismatch == null, ct);
 
     /// <summary>The line of the last scheduled backup; null for none.</summary>
@@ -80,10 +81,10 @@ public sealed class BackupBook
             .Take(max)
             .ToListAsync(ct);
 
-    /// <summary>One of them, or null.</summary>
+    /// <summary>Finds a backup by id; null if there is none.</summary>
     public Task<BackupNote?> Find(string id, CancellationToken ct) => db.Set<BackupNote>().AsNoTracking().SingleOrDefaultAsync(note => note.Id == id, ct);
 
-    /// <summary>Enters one.</summary>
+    /// <summary>Records a backup.</summary>
     public async Task Add(BackupNote note, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(note);
@@ -92,7 +93,7 @@ public sealed class BackupBook
         await db.Commit(new AuditRecord("backup.end", "backup", note.Id, $"备份{(note.Fault is null ? "完成" : "失败")}（{note.MadeBy}）"), ct);
     }
 
-    /// <summary>Counts a scheduled backup into the line of its day, whose act stands for it too.</summary>
+    /// <summary>Counts a scheduled backup into the row of its day, whose audit record covers this backup too.</summary>
     public async Task Repeat(string id, BackupNote next, CancellationToken ct)
     {
         var position = await NextPosition(ct);

@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Operations.Health;
 
-/// <summary>What a program measured of itself in one minute. No data of the house: it is written and forgotten without a record.</summary>
+/// <summary>What a program measured of itself in one minute. Not business data: it is written and deleted without an audit record.</summary>
 internal sealed class Beat
 {
     public static readonly TimeSpan Kept = TimeSpan.FromDays(7);
@@ -16,7 +16,7 @@ internal sealed class Beat
     public int Cpu { get; init; }
     public long MemoryBytes { get; init; }
 
-    /// <summary>How long the database took for a small question.</summary>
+    /// <summary>How long the database took for a small query.</summary>
     public double StoreMillis { get; init; }
 
     /// <summary>On the disk of the data folder.</summary>
@@ -27,7 +27,7 @@ internal sealed class Beat
     public long? AnswerMillis { get; init; }
     public long? Backlog { get; init; }
 
-    /// <summary>Writes it, and forgets those of its program that are older than <see cref="Kept"/>.</summary>
+    /// <summary>Saves this beat, and deletes its program's beats that are older than <see cref="Kept"/>.</summary>
     public async Task Keep(PlatformDb db, CancellationToken ct)
     {
         await db.Database.ExecuteSqlAsync(
@@ -43,15 +43,15 @@ internal sealed class Beat
     }
 }
 
-/// <summary>What came over the lines of the loggers since the beat before. What a program does not do is null.</summary>
-/// <param name="Packets">Stored, a minute.</param>
-/// <param name="AnswerMillis">The longest that one waited for its answer; null also when none came.</param>
+/// <summary>The traffic on the loggers' connections since the previous beat. A value is null if the program does not do that work.</summary>
+/// <param name="Packets">Packets stored per minute.</param>
+/// <param name="AnswerMillis">The longest time that a packet waited for its answer; null also when no packet came.</param>
 /// <param name="Backlog">Commits of packets that are not yet made into readings.</param>
 public sealed record Traffic(long? Packets, long? AnswerMillis, long? Backlog);
 
-/// <summary>The room that has the gateway tells its traffic.</summary>
+/// <summary>The module that has the gateway reports its traffic.</summary>
 public interface ITrafficSource
 {
-    /// <summary>Since it was last asked; only the pulse asks.</summary>
+    /// <summary>Returns the traffic since the last call; only the pulse calls this.</summary>
     Traffic Take();
 }

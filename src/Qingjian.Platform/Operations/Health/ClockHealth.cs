@@ -3,7 +3,8 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Operations.Health;
 
-/// <summary>Whether the clock of this machine is right. Only a database on another machine tells it to the second; the other witnesses tell minutes.</summary>
+/// <summary>Whether this machine's clock is right. Only a database on another machine shows this to the second; the other time sources are accurate to
+/// minutes.</summary>
 internal sealed class ClockHealth(MainDatabase database, MachineClock witnesses, WatchClockHold hold, TimeProvider clock) : IHealthSource
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(2);
@@ -16,13 +17,14 @@ internal sealed class ClockHealth(MainDatabase database, MachineClock witnesses,
         return [Part(witnesses.Doubted(), said is { } time ? Ahead(asked, time, answered) : null)];
     }
 
-    /// <summary>How far this clock is ahead at least: the other was read somewhere between question and answer, so a slow answer is no wrong clock.</summary>
+    /// <summary>The minimum by which this clock is ahead. The other clock was read at some time between request and response, so a slow response does not count
+    /// as a wrong clock.</summary>
     public static TimeSpan Ahead(DateTimeOffset asked, DateTimeOffset said, DateTimeOffset answered) =>
         said < asked ? asked - said
         : said > answered ? answered - said
         : TimeSpan.Zero;
 
-    /// <param name="ahead">Of the database; null where that has the same clock.</param>
+    /// <param name="ahead">How far this clock is ahead of the database's; null if both use the same clock.</param>
     public static HealthPart Part(MachineClock.Doubt? doubt, TimeSpan? ahead)
     {
         const string advice = "时钟不准会拒收数采仪的数据，并使各项时限算错。请让每台服务器都向授时服务器对时。";

@@ -3,17 +3,17 @@ namespace Qingjian.Platform.Operations.Health;
 /// <summary>A time in which the database of a cluster could not commit.</summary>
 public sealed record DatabaseStop(DateTimeOffset Since, DateTimeOffset Until)
 {
-    /// <summary>A shorter one is an ordinary fail-over.</summary>
+    /// <summary>A shorter stop is an ordinary fail-over.</summary>
     internal static readonly TimeSpan Shortest = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan ShownFor = TimeSpan.FromMinutes(10);
 
-    /// <summary>As people read it.</summary>
+    /// <summary>Describes the stop for users.</summary>
     public string InWords() => $"数据库自{BeijingTime.ClockOf(Since):M月d日HH:mm}至{BeijingTime.ClockOf(Until):M月d日HH:mm}不能写入";
 
     /// <summary>Whether it covers most of a time in which no packet was stored.</summary>
     public bool Explains(DateTimeOffset from, DateTimeOffset to) => (Until < to ? Until : to) - (Since > from ? Since : from) > (to - from) / 2;
 
-    /// <summary>No alarm can be written meanwhile. So the stop counts as a fault for some minutes afterwards, which raises one.</summary>
+    /// <summary>No alarm can be written during the stop, so it counts as a fault for some minutes afterwards, which raises the alarm.</summary>
     internal HealthPart? PartAt(DateTimeOffset now) =>
         (now - Until).Duration() >= ShownFor
             ? null

@@ -13,7 +13,7 @@ internal static class DiskRoom
         AlarmPercent = 85,
         FullPercent = 95;
 
-    /// <param name="beats">Of the time that is watched, oldest first.</param>
+    /// <param name="beats">The beats of the observed period, oldest first.</param>
     /// <param name="reserve">What uploads, exports and backups leave free.</param>
     public static HealthPart Part(long free, long used, IReadOnlyList<Beat> beats, long reserve = 0)
     {
@@ -37,7 +37,7 @@ internal static class DiskRoom
             );
     }
 
-    // The slowest of three stretches counts: one backup or one long upload is no rate.
+    // Uses the slowest fill rate of three intervals, so that one backup or one long upload is not taken for a trend.
     private static double HoursLeft(long free, IReadOnlyList<Beat> beats)
     {
         if (beats.Count <= Stretches || beats[^1].At - beats[0].At < Watched.TotalMilliseconds * 3 / 4)

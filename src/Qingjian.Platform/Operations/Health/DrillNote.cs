@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Operations.Health;
 
-/// <summary>A backup was restored on trial.</summary>
+/// <summary>The record of a trial restore of a backup.</summary>
 public sealed class DrillNote
 {
     /// <summary>Object id.</summary>
@@ -15,7 +15,7 @@ public sealed class DrillNote
     /// <summary>Who asked for it.</summary>
     public required string MadeBy { get; init; }
 
-    /// <summary>Where the backup lay; a path of the machine, for the system administrator alone.</summary>
+    /// <summary>Where the backup was stored; a path on the machine, shown only to the system administrator.</summary>
     public required string Folder { get; set; }
 
     /// <summary>The moment that the backup holds; null where it could not be opened.</summary>
@@ -24,7 +24,7 @@ public sealed class DrillNote
     /// <summary>Size of the backup, unpacked; null where it could not be opened.</summary>
     public long? Bytes { get; set; }
 
-    /// <summary>Entries of the evidence log that were checked; null where it did not come so far.</summary>
+    /// <summary>Entries of the evidence log that were checked; null if the drill did not get that far.</summary>
     public long? Entries { get; set; }
 
     /// <summary>How long restoring and checking took.</summary>

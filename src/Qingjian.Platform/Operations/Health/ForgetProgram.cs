@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Operations.Health;
 
-/// <summary>不再使用: a program that was stopped for good is missed no more. Should it start again, it is listed again.</summary>
+/// <summary>不再使用: a program that was stopped for good is no longer reported as missing. If it starts again, it is listed again.</summary>
 internal static class ForgetProgram
 {
     internal sealed record Request(string Id);

@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Operations.Health;
 
-/// <summary>How a part of the installation is; the worse, the greater.</summary>
+/// <summary>The health of a part of the installation; a greater value is worse.</summary>
 public enum HealthLevel
 {
     /// <summary>Nothing to do.</summary>
@@ -11,14 +11,14 @@ public enum HealthLevel
     [Label("需留意", Tone.Near)]
     Doubtful,
 
-    /// <summary>Somebody has to act: when it lasts for a minute it becomes an alarm, known by the name of its part.</summary>
+    /// <summary>Somebody has to act. If this lasts for a minute it becomes an alarm, identified by the name of its part.</summary>
     [Label("需处理", Tone.Bad)]
     Faulty,
 }
 
 /// <summary>One part of the installation as its administrator reads it.</summary>
 /// <param name="Name">Chinese; no two parts share it.</param>
-/// <param name="State">How it is.</param>
+/// <param name="State">Its health level.</param>
 /// <param name="Figure">What is seen at a glance, e.g. 剩余 120 GB.</param>
 /// <param name="Detail">A sentence on it.</param>
 public sealed record HealthPart(string Name, HealthLevel State, string Figure, string Detail)
@@ -26,28 +26,29 @@ public sealed record HealthPart(string Name, HealthLevel State, string Figure, s
     /// <summary>What to do; null while it is sound.</summary>
     public string? Advice { get; init; }
 
-    /// <summary>The page that tells more.</summary>
+    /// <summary>The page with more details.</summary>
     public string? Path { get; init; }
 
     /// <summary>How full it is, in per cent.</summary>
     public int? Percent { get; init; }
 
-    /// <summary>It is the same for all programs that share a database.</summary>
+    /// <summary>Whether the part is installation-wide: the same for all programs that share a database.</summary>
     public bool OfHouse { get; init; }
 
-    /// <summary>While it is faulty, data or evidence are at stake: its alarm is of the highest level.</summary>
+    /// <summary>Whether a fault puts data or evidence at risk, so that its alarm has the highest level.</summary>
     public bool Grave { get; init; }
 
-    /// <summary>The same, not sound if something holds; the worst that is said of it counts.</summary>
+    /// <summary>Returns the part with the given state and advice if the condition holds; the worst state applied wins.</summary>
     public HealthPart Unless(bool holds, HealthLevel state, string advice) => holds && state > State ? this with { State = state, Advice = advice } : this;
 
-    /// <summary>A size as people read it.</summary>
+    /// <summary>Formats a size for users.</summary>
     public static string Size(long bytes) => bytes >= 1L << 30 ? $"{bytes / (double)(1L << 30):0.#} GB" : $"{bytes / (double)(1 << 20):0.#} MB";
 }
 
-/// <summary>A room tells how its part of the installation is. Asked each minute, as the house: it answers quickly, and names no matter or person.</summary>
+/// <summary>A module reports the health of its part of the installation. Called each minute as the system user: it answers quickly, and names no matter or
+/// person.</summary>
 public interface IHealthSource
 {
-    /// <summary>Its parts.</summary>
+    /// <summary>Checks the module's parts and returns their health.</summary>
     Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct);
 }

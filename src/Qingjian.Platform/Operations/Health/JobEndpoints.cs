@@ -25,7 +25,7 @@ internal enum JobState
 internal static class JobEndpoints
 {
     /// <param name="Machine">Where it last ran, or fails; null while there is one program.</param>
-    /// <param name="Runs">Since the programs started, as <paramref name="Failures"/>.</param>
+    /// <param name="Runs">Counted since the programs started, like <paramref name="Failures"/>.</param>
     internal sealed record Row(
         string Key,
         string Title,
@@ -83,7 +83,7 @@ internal static class JobEndpoints
             .Runs.Select(run => (Run: run, Machine: processHealth.Name))
             .Concat(others.SelectMany(report => report.Jobs.Select(run => (Run: run, report.Machine))))
             .ToLookup(each => each.Run.Key);
-        // Unasked, what fails stands first and the others keep their places.
+        // Without a requested order, failing jobs come first and the others keep their places.
         var unasked = !Definition.Orders.ContainsKey(query.Sort?.TrimStart('-') ?? "");
         return
         [

@@ -5,7 +5,7 @@ using static Qingjian.Platform.Operations.Health.HealthLevel;
 
 namespace Qingjian.Platform.Operations.Health;
 
-/// <summary>Whether the keys are there without which stored data do not open and the evidence log is not signed.</summary>
+/// <summary>Checks for the keys that are needed to decrypt stored data and to sign the evidence log.</summary>
 internal sealed class KeyHealth(DataKeys keys, LocalEvidenceLog log, MainDatabase database) : IHealthSource
 {
     private const string Manual = "/manual/backup";

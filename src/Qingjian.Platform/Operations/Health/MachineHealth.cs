@@ -6,10 +6,10 @@ using static Qingjian.Platform.Operations.Health.HealthLevel;
 
 namespace Qingjian.Platform.Operations.Health;
 
-/// <summary>What each program has for itself: its disk, its hold on the evidence log, its jobs.</summary>
+/// <summary>The health of each program's own resources: its disk, its hold on the evidence log and its jobs.</summary>
 internal sealed class MachineHealth(PlatformDb db, ProcessHealth processHealth, LocalEvidenceLog log, Jobs jobs, IConfiguration settings) : IHealthSource
 {
-    // A job that fails once is tried again, and mostly that is the end of it.
+    // A job that fails once is tried again, and the retry usually succeeds.
     private const int FailuresInRow = 3;
 
     public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) => [await Disk(ct), Log(), Schedule()];

@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Operations.Health;
 
-/// <summary>A program that has died says nothing: the others of its cluster miss it.</summary>
+/// <summary>A program that has died cannot report, so the other programs of its cluster report it as missing.</summary>
 internal sealed class MissedPrograms(ProcessHealth processHealth, PlatformDb db) : IHealthSource
 {
     public async Task<IReadOnlyList<HealthPart>> Look(CancellationToken ct) =>

@@ -9,8 +9,8 @@ using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Platform.Operations.Health;
 
-/// <summary>The metrics of the plumbing. Reading them never asks the database, so they answer while it is away; what lies there is as of the last
-/// minute.</summary>
+/// <summary>The metrics of the infrastructure. Reading them never queries the database, so they are available while it is down; values from the database are as
+/// of the last minute.</summary>
 internal sealed class PlatformMetrics(IMeterFactory meters, ProcessHealth processHealth, StandbyWatch watch, TimeProvider clock) : IHostedService
 {
     /// <param name="LogLag">How long the oldest entry has waited for the evidence log.</param>
@@ -65,7 +65,7 @@ internal sealed class PlatformMetrics(IMeterFactory meters, ProcessHealth proces
     public Task StopAsync(CancellationToken ct) => Task.CompletedTask;
 }
 
-/// <summary>Reads from the database what the metrics tell of it.</summary>
+/// <summary>Reads the database values that the metrics report.</summary>
 [Job("更新运行指标", InEach = Node.AnyRole, StoresNothing = true)]
 internal sealed class MeasureHouse(PlatformMetrics meters, PlatformDb db, LocalEvidenceLog log, BackupBook backups, Standbys standbys) : IRecurringJob
 {

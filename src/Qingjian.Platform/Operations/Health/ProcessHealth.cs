@@ -7,7 +7,7 @@ using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Platform.Operations.Health;
 
-/// <summary>The last report of a program, for the others that share its database. No data of the house: it is overwritten without a record.</summary>
+/// <summary>The last report of a program, for the others that share its database. Not business data: it is overwritten without an audit record.</summary>
 internal sealed class ProgramRow
 {
     public required string Id { get; init; }
@@ -26,10 +26,10 @@ internal sealed record ProgramReport(
     IReadOnlyList<JobRun> Jobs
 )
 {
-    /// <summary>Name of the part that says that others could not be looked at.</summary>
+    /// <summary>The name of the part that reports that other parts could not be checked.</summary>
     public const string Blind = "自检";
 
-    /// <summary>None where it serves alone.</summary>
+    /// <summary>Empty for a standalone program.</summary>
     public IReadOnlyList<string> Roles { get; init; } = [];
 
     /// <summary>The parts that are worth an alarm: faulty at two beats in a row, and not yet well at two in a row.</summary>
@@ -37,13 +37,13 @@ internal sealed record ProgramReport(
 
     public bool IsSilent(DateTimeOffset now) => At < now - ProcessHealth.Silent;
 
-    /// <summary>The same as the beat that follows another.</summary>
+    /// <summary>Returns this report with its lasting faults calculated from the previous report.</summary>
     public ProgramReport After(ProgramReport? earlier)
     {
         if (earlier is null)
             return this;
         var begun = Faulty().Where(part => earlier.Faulty().Concat(earlier.Lasting).Any(before => before.Name == part.Name));
-        // What could not be looked at is not well for that.
+        // A part that could not be checked does not count as healthy.
         var unseen = earlier.Lasting.Where(part => Parts.Any(each => each.Name == Blind) && Parts.All(each => each.Name != part.Name));
         var fading = earlier.Lasting.Where(part => earlier.Faulty().Any(before => before.Name == part.Name)).Concat(unseen);
         return this with { Lasting = [.. begun.Concat(fading).DistinctBy(part => part.Name)] };
@@ -52,7 +52,7 @@ internal sealed record ProgramReport(
     private IEnumerable<HealthPart> Faulty() => Parts.Where(part => part.State == HealthLevel.Faulty);
 }
 
-/// <summary>How this program is, and what the others last said of themselves.</summary>
+/// <summary>The health of this program, and the last reports of the others.</summary>
 internal sealed class ProcessHealth(
     MainDatabase database,
     Node node,
@@ -69,7 +69,7 @@ internal sealed class ProcessHealth(
     private readonly DateTimeOffset startedAt = clock.GetUtcNow();
     private (long At, TimeSpan Cpu) before = (Stopwatch.GetTimestamp(), Environment.CpuUsage.TotalTime);
 
-    /// <summary>An embedded store has one program, wherever it is moved; one of a cluster is known by its name.</summary>
+    /// <summary>An embedded store has only one program, wherever it is moved; a program of a cluster is identified by its name.</summary>
     public string Id { get; } =
         database.Kind == StorageKind.Embedded ? "only"
         : node.Clustered ? $"named {node.Name}"
@@ -77,10 +77,10 @@ internal sealed class ProcessHealth(
 
     public string Name => node.Name;
 
-    /// <summary>That of the data folder.</summary>
+    /// <summary>The disk of the data folder.</summary>
     public DriveInfo Disk => new(Path.GetFullPath(database.Folder));
 
-    /// <summary>What it said at the last beat; null before the first.</summary>
+    /// <summary>This program's report at the last beat; null before the first.</summary>
     public ProgramReport? Last { get; private set; }
 
     public async Task<ProgramReport> Look(CancellationToken ct)
@@ -92,7 +92,7 @@ internal sealed class ProcessHealth(
             {
                 parts.AddRange(await source.Look(ct));
             }
-            // One that breaks must not silence the others.
+            // A failing source must not stop the others from reporting.
             catch (Exception fault) when (!ct.IsCancellationRequested)
             {
                 log.LogError(fault, "{Source} could not say how it is.", source.GetType().Name);
@@ -171,7 +171,7 @@ internal sealed class ProcessHealth(
         );
 }
 
-/// <summary>Writes down how this program is.</summary>
+/// <summary>Records this program's health.</summary>
 [Job("记录运行状况", InEach = Node.AnyRole)]
 internal sealed class TellPulse(ProcessHealth processHealth, PlatformDb db) : IRecurringJob
 {

@@ -3,12 +3,12 @@ using Qingjian.Platform.Operations.Health.Alarms;
 
 namespace Qingjian.Platform.Operations.Health;
 
-/// <summary>系统健康: the house, and each program that serves it.</summary>
+/// <summary>系统健康: the installation, and each program that serves it.</summary>
 internal static class ReadHealth
 {
     /// <param name="State">The worst of all parts.</param>
-    /// <param name="Programs">The one that answers first.</param>
-    /// <param name="AlarmsHeard">Somebody is told of alarms outside the house.</param>
+    /// <param name="Programs">The program that answers the request comes first.</param>
+    /// <param name="AlarmsHeard">Somebody is notified of alarms outside this program.</param>
     internal sealed record View(
         HealthLevel State,
         DateTimeOffset At,
@@ -18,7 +18,7 @@ internal static class ReadHealth
         bool AlarmsHeard
     );
 
-    /// <param name="At">When it was last heard.</param>
+    /// <param name="At">When the program last reported.</param>
     internal sealed record Process(
         string Id,
         string Machine,
@@ -55,7 +55,7 @@ internal static class ReadHealth
         List<HealthPart> Shown(List<HealthPart> parts) => watch.CannotCommit ? Standbys.CauseFirst(parts) : parts;
     }
 
-    // What a silent program last said of itself holds no more. One of a cluster is missed among the parts of the house.
+    // What a silent program last reported about itself no longer applies. In a cluster it is shown as missing among the installation-wide parts.
     private static List<HealthPart> PartsOf(ProgramReport report, ProgramReport own)
     {
         if (report.IsSilent(own.At))
@@ -66,6 +66,6 @@ internal static class ReadHealth
         return parts;
     }
 
-    // Behind the plus stands the commit, whose first signs are enough.
+    // The commit hash follows the plus sign; its first characters are enough.
     private static string Short(string version) => version.Split('+') is [var number, { Length: > 8 } commit] ? $"{number}+{commit[..8]}" : version;
 }

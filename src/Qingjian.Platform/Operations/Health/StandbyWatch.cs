@@ -25,10 +25,10 @@ public sealed class StandbyWatch(MainDatabase database, Node node, TimeProvider 
     /// <summary>Standbys that can confirm a commit; null outside a cluster, and while it is not known.</summary>
     public int? Synchronous { get; private set; }
 
-    /// <summary>At two looks in a row there was no primary, or it waited for a standby and had none.</summary>
+    /// <summary>True if, at two checks in a row, there was no primary, or the primary needed a standby and had none.</summary>
     public bool CannotCommit => looksWithout > 1;
 
-    /// <summary>The latest that this program has seen, which may still go on.</summary>
+    /// <summary>The latest stop that this program has seen, which may still be going on.</summary>
     public DatabaseStop? LastStop { get; private set; }
 
     /// <inheritdoc />
@@ -55,7 +55,7 @@ public sealed class StandbyWatch(MainDatabase database, Node node, TimeProvider 
         await Disconnect();
     }
 
-    // The next look then goes to the server that is the primary by that time.
+    // The next check then connects to whichever server is the primary by that time.
     private ValueTask Disconnect() => Interlocked.Exchange(ref session, null)?.DisposeAsync() ?? ValueTask.CompletedTask;
 
     private async Task<bool> Commits(CancellationToken ct)
@@ -69,7 +69,7 @@ public sealed class StandbyWatch(MainDatabase database, Node node, TimeProvider 
             Synchronous = row[0] as int?;
             return Synchronous != 0 || !row.GetBoolean(1);
         }
-        // Whatever went wrong, the next look must come.
+        // Whatever went wrong, the next check must still run.
         catch (Exception)
         {
             Synchronous = null;

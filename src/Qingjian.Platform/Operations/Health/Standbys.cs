@@ -18,7 +18,7 @@ internal enum StandbyState
     [Label("未连接", Tone.Bad)]
     Missing,
 
-    /// <summary>The account of the house is not in <c>pg_read_all_stats</c>.</summary>
+    /// <summary>The program's database account is not in <c>pg_read_all_stats</c>.</summary>
     [Label("无权查看", Tone.Paused)]
     Hidden,
 }
@@ -28,13 +28,13 @@ internal enum StandbyState
 /// <param name="LagBytes">Of the write-ahead log, not yet replayed there.</param>
 internal sealed record Standby(string Name, StandbyState State, double? LagSeconds, long? LagBytes);
 
-/// <summary>The standbys that follow the database, and those that its settings name and that do not. A program that serves alone and has none has no
-/// such part.</summary>
+/// <summary>The standbys that follow the database, and those that its settings name but that are not connected. A standalone program without standbys has no
+/// such health part.</summary>
 internal sealed partial class Standbys(MainDatabase database, Node node, PlatformDb db) : IHealthSource
 {
     private const string Name = "数据库备库";
 
-    // What a cluster may lose with its primary.
+    // The most data, in seconds, that a cluster may lose with its primary.
     private const int LongestLagSeconds = 60;
 
     // A base backup and a receiver of the log are no standbys: they replay nothing. The lag in time is empty once nothing is written.
@@ -43,7 +43,7 @@ internal sealed partial class Standbys(MainDatabase database, Node node, Platfor
         FROM pg_stat_replication WHERE state IS NULL OR (state <> 'backup' AND replay_lsn IS NOT NULL)
         """;
 
-    // Patroni names only the standby that it has chosen, so its servers say in settings of ours who belongs to them.
+    // Patroni names only the standby that it has chosen, so its servers list their members in our own settings.
     private const string Expected = """
         SELECT coalesce(current_setting('qingjian.servers', true), current_setting('synchronous_standby_names')),
             coalesce(current_setting('qingjian.server', true), current_setting('cluster_name'))
@@ -78,9 +78,9 @@ internal sealed partial class Standbys(MainDatabase database, Node node, Platfor
         return With(there, rows.GetString(0), rows.GetString(1));
     }
 
-    /// <summary>Adds those that are missing; by name.</summary>
+    /// <summary>Adds the expected standbys that are missing, and sorts all by name.</summary>
     /// <param name="named">The setting <c>synchronous_standby_names</c>.</param>
-    /// <param name="primary">Its own name, which stands in the setting where all servers share one.</param>
+    /// <param name="primary">The primary's own name, which appears in the setting when all servers share that setting.</param>
     public static List<Standby> With(IReadOnlyList<Standby> there, string named, string primary)
     {
         var missing = named[(named.IndexOf('(', StringComparison.Ordinal) + 1)..]

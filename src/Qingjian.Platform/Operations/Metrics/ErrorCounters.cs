@@ -14,10 +14,11 @@ public static class ErrorCounters
 
     internal static long Records => Interlocked.Read(ref records);
 
-    /// <summary>Somebody was not let in.</summary>
+    /// <summary>Counts a failed sign-in.</summary>
     public static void SignInFailed() => Interlocked.Increment(ref signIns);
 
-    /// <summary>An act and its audit record were not written. That somebody else was quicker, or that the caller went away, is no mishap.</summary>
+    /// <summary>An action and its audit record were not written. That somebody else was quicker, or that the caller went away, does not count as an
+    /// error.</summary>
     internal static void RecordFailed(Exception fault)
     {
         var harmless =

@@ -14,7 +14,7 @@ internal sealed class JobQueue(string name, ModuleDb db)
     public async Task<bool> HasBegun(string pass, CancellationToken ct) =>
         (await db.Database.SqlQuery<string>($"""SELECT pass AS "Value" FROM platform_job_pass WHERE queue = {name}""").ToListAsync(ct)).Contains(pass);
 
-    /// <summary>Queues a pass over everything, behind all changes and instead of what is left of the pass before.</summary>
+    /// <summary>Queues a pass over everything, behind all changes, replacing the remainder of the previous pass.</summary>
     public async Task Begin(string pass, IEnumerable<string> ids, CancellationToken ct)
     {
         string[] lastFirst = [.. ids.Reverse()];
@@ -54,7 +54,7 @@ internal sealed class JobQueue(string name, ModuleDb db)
             )
             .ToListAsync(ct);
 
-    /// <summary>They stay due, but behind all others and behind earlier failures: their time is the present instant with a minus sign.</summary>
+    /// <summary>Failed items stay due, but behind all others and behind earlier failures: their due time becomes the negated present instant.</summary>
     public Task Failed(IEnumerable<Item> items, CancellationToken ct)
     {
         var update = $"UPDATE platform_job_item SET due_at = -{db.Now.ToUnixTimeMilliseconds()} WHERE {These(items)}";

@@ -24,7 +24,7 @@ internal sealed record JobKind(Type Type, TimeSpan Every)
     public bool StoresNothing => Type.GetCustomAttribute<JobAttribute>()?.StoresNothing ?? false;
 }
 
-/// <summary>The job that tells the other programs how the jobs of this one fared.</summary>
+/// <summary>Names the job that reports this program's job runs to the other programs.</summary>
 internal sealed record JobsReport(Type Job);
 
 /// <summary>How a job has fared in one program. Runs and failures count from its start.</summary>
@@ -32,7 +32,7 @@ internal sealed record JobRun(string Key)
 {
     public DateTimeOffset? StartedAt { get; init; }
 
-    /// <summary>How long the last run took that came to an end.</summary>
+    /// <summary>The duration of the last completed run.</summary>
     public long? Millis { get; init; }
     public DateTimeOffset? NextAt { get; init; }
     public bool Running { get; init; }
@@ -45,8 +45,8 @@ internal sealed record JobRun(string Key)
     public string? Fault { get; init; }
 }
 
-/// <summary>Runs recurring work, by the schedule or when somebody asks, never twice at once, and remembers how it went. In a cluster the work
-/// of the house is done by the one worker that holds the lease of the schedule.</summary>
+/// <summary>Runs recurring work, by the schedule or on request, never twice at once, and remembers how it went. In a cluster the installation-wide work is done
+/// by the one worker that holds the lease of the schedule.</summary>
 public sealed class Jobs : BackgroundService
 {
     // A job with a backlog rests so many times as long as its last portion took.
@@ -56,7 +56,7 @@ public sealed class Jobs : BackgroundService
     private static readonly ActivitySource Traces = new("Qingjian.Jobs");
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
 
-    // A job that found the database away does not wait for its next interval, which may be a day. The wait doubles with each failure.
+    // A job that failed because the database was down does not wait for its next interval, which may be a day. The wait doubles with each failure.
     private static readonly TimeSpan UntilRetry = TimeSpan.FromSeconds(30);
     private readonly Dictionary<Type, Slot> slots;
     private readonly Channel<Func<CancellationToken, Task>> asked = Channel.CreateUnbounded<Func<CancellationToken, Task>>();
@@ -85,11 +85,11 @@ public sealed class Jobs : BackgroundService
     /// <summary>Has a job run in this program as soon as it is free, whether the schedule is on or not.</summary>
     public void Ask(Type job) => asked.Writer.TryWrite(ct => Run(job, null, ct));
 
-    /// <summary>Refuses a person who asks for a job that would be left out.</summary>
+    /// <summary>Refuses a user's request for a job that would be skipped because the clock is held.</summary>
     /// <exception cref="ClockHeldException">The clock is held.</exception>
     public void DemandTrustedClock() => services.GetService<ClockHold>()?.Demand();
 
-    /// <summary>Has a job run in the programs whose job it is.</summary>
+    /// <summary>Requests a run of a job in the programs that are responsible for it.</summary>
     public void AskInstallation(Type job) => AskInstallation(slots[job].Kind);
 
     internal void AskInstallation(JobKind job)
@@ -103,15 +103,15 @@ public sealed class Jobs : BackgroundService
         }
     }
 
-    /// <summary>Has jobs run one after the other, as far as they are this program's.</summary>
+    /// <summary>Requests runs of the jobs one after the other, as far as this program is responsible for them.</summary>
     internal void AskAll(IEnumerable<JobKind> jobs) =>
         asked.Writer.TryWrite(async ct => await Task.WhenAll(await OneAfterAnother(jobs, job => Task.Run(() => RunDue(job.Type, null, ct), ct), ct)));
 
     /// <summary>Has the jobs run that were left out while the clock was held.</summary>
     internal void AskSkipped() => AskAll([.. slots.Values.Where(slot => slot.Skipped).Select(slot => slot.Kind)]);
 
-    /// <summary>Begins jobs, the most frequent first, each when the one before has ended. One that takes long goes on beside the next, so that a backup
-    /// holds up no deadline.</summary>
+    /// <summary>Starts jobs, the most frequent first, each when the previous one has ended. A long job continues alongside the next, so that a backup delays no
+    /// deadline.</summary>
     /// <returns>The runs that were begun; fewer after a stop.</returns>
     internal static async Task<List<Task>> OneAfterAnother(IEnumerable<JobKind> jobs, Func<JobKind, Task> begin, CancellationToken ct)
     {
@@ -136,7 +136,7 @@ public sealed class Jobs : BackgroundService
             slot.Change(run => run.Fault is null ? run with { Fault = old.Fault, FaultAt = old.FaultAt } : run);
     }
 
-    /// <summary>Runs a job if it is this program's; says whether it is.</summary>
+    /// <summary>Runs a job if this program is responsible for it, and returns whether it is.</summary>
     internal async Task<bool> RunDue(Type job, DateTimeOffset? next, CancellationToken ct)
     {
         var each = slots[job].Kind.InEach;
@@ -217,7 +217,7 @@ public sealed class Jobs : BackgroundService
         services.GetRequiredService<ClusterNotifications>().On(News, Hear);
         if (!own.Plays(NodeRoles.Worker) || !services.GetRequiredService<IConfiguration>().GetValue("Schedule:Enabled", true))
             return;
-        // Jobs rely on all that the start reads.
+        // Jobs rely on everything that start-up loads.
         await services.GetRequiredService<IHostApplicationLifetime>().Started(ct);
         await services.GetRequiredService<Leases>().Hold("schedule", Lead, ct);
     }
@@ -226,11 +226,11 @@ public sealed class Jobs : BackgroundService
     {
         var ofHouse = slots.Values.Where(slot => slot.Kind.InEach == 0).ToList();
         leading = new(held);
-        // As after a start: the worker before may have died in the middle of any of them, or with a wish that it had heard.
+        // Runs all jobs, as after a start: the previous worker may have died in the middle of any of them, or with a requested run still pending.
         AskAll(ofHouse.Select(slot => slot.Kind));
         await Task.Delay(Timeout.Infinite, held).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         leading = null;
-        // The lease is given back when they have ended; how they fare is then for the next worker to say.
+        // The lease is released once the jobs have ended; the next worker then reports their state.
         foreach (var slot in ofHouse)
         {
             await slot.Turn.WaitAsync(CancellationToken.None);

@@ -22,18 +22,18 @@ public abstract class QueuedJob(string queueName) : IRecurringJob
     /// <summary>The context through which it writes. It is cleared after each batch.</summary>
     protected abstract ModuleDb Db { get; }
 
-    /// <summary>A run ends once it has worked on so many.</summary>
+    /// <summary>A run ends once it has processed this many ids.</summary>
     protected virtual int Portion => 2_000;
 
-    /// <summary>The date alone changes the result, so it looks at everything once a day.</summary>
+    /// <summary>Whether the date alone changes the result, so that the job processes everything once a day.</summary>
     protected virtual bool Daily => false;
 
     private JobQueue Queue => new(queueName, Db);
 
     private string Pass => $"{GetType().Module.ModuleVersionId} {(Daily ? Db.Today.DayNumber : 0)}";
 
-    /// <summary>For whoever reads what the job keeps: whether that follows every change so far. Where only changes wait, the job is started and
-    /// given a moment. False during a pass over everything.</summary>
+    /// <summary>For readers of the job's stored results: returns whether those reflect every change so far. If only changes are queued, the job is started and
+    /// briefly awaited. False during a pass over everything.</summary>
     public async Task<bool> CatchUp(Jobs jobs, CancellationToken ct)
     {
         ArgumentNullException.ThrowIfNull(jobs);
@@ -44,7 +44,7 @@ public abstract class QueuedJob(string queueName) : IRecurringJob
             return false;
         if (waiting.Count > 0)
             jobs.AskInstallation(GetType());
-        // What changes meanwhile is not waited for.
+        // Changes that arrive meanwhile are not awaited.
         for (var look = 0; waiting.Count > 0 && look < Looks; look++)
         {
             await Task.Delay(BetweenLooks, ct);
@@ -80,7 +80,7 @@ public abstract class QueuedJob(string queueName) : IRecurringJob
     /// <param name="ct">Cancels.</param>
     protected abstract Task<List<string>> Find(string[]? changed, CancellationToken ct);
 
-    /// <summary>Does and commits the work on what <see cref="Find"/> has just answered.</summary>
+    /// <summary>Does and commits the work on the ids that <see cref="Find"/> has just returned.</summary>
     protected abstract Task WorkOn(List<string> ids, CancellationToken ct);
 
     /// <summary>Queues an id for the moment at which time alone changes its result.</summary>

@@ -3,15 +3,15 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Operations.Schedule;
 
-/// <summary>Work that comes back: closing days, climbing overdue orders, watching links. Each run finds what is due from tables, so a missed run is caught up
-/// by the next.</summary>
+/// <summary>Recurring work, such as closing days, escalating overdue orders and watching links. Each run finds what is due from tables, so the next run makes
+/// up for a missed one.</summary>
 public interface IRecurringJob
 {
     /// <summary>One run, as the system, in a scope of its own.</summary>
     Task Run(CancellationToken ct);
 }
 
-/// <summary>Above an <see cref="IRecurringJob"/>: its name in the list of the system administrator.</summary>
+/// <summary>Marks an <see cref="IRecurringJob"/> with its name in the system administrator's list.</summary>
 /// <param name="title">What it does, in Chinese.</param>
 [AttributeUsage(AttributeTargets.Class, Inherited = false)]
 public sealed class JobAttribute(string title) : Attribute
@@ -19,8 +19,8 @@ public sealed class JobAttribute(string title) : Attribute
     /// <summary>What it does, in Chinese.</summary>
     public string Title => title;
 
-    /// <summary>For work on a program's own machine or memory: in a cluster it runs in each program of these roles. Without any it is work of the house, which
-    /// one worker does for all.</summary>
+    /// <summary>For work on a program's own machine or memory: in a cluster it runs in each program with these roles. Without any role the work is
+    /// installation-wide, and one worker does it for all.</summary>
     public NodeRoles InEach { get; init; }
 
     /// <summary>It only fills the memory of its program, so it need not wait while the clock is held.</summary>

@@ -1,5 +1,5 @@
 namespace Qingjian.Platform.Operations.Schedule;
 
-/// <summary>Where this is registered, no recurring job begins and no jump of the clock is looked for until it is released. A demo city holds them while
-/// it plays its past, and a restored copy until it is declared the real system.</summary>
+/// <summary>While this is registered and not yet released, no recurring job starts and clock jumps are not checked. A demo city holds the schedule while it
+/// replays its past, and a restored copy until it is declared the real system.</summary>
 public sealed record ScheduleHold(Task Released);

@@ -72,7 +72,7 @@ internal sealed class Timetable(
         // What is done for a program's own machine or memory is needed again by each new process.
         if (job.InEach != 0)
             return null;
-        // In a cluster the worker that takes the lead begins them.
+        // In a cluster, the worker that takes the lead starts the installation-wide jobs.
         if (jobs.Clustered)
             return job.Every;
         var now = clock.GetUtcNow();

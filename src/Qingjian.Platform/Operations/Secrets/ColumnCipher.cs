@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 
 namespace Qingjian.Platform.Operations.Secrets;
 
-/// <summary>Encrypts the properties that bear <see cref="EncryptedAttribute"/> on their way into the database, and decrypts them on their way out.</summary>
+/// <summary>Encrypts the properties marked with <see cref="EncryptedAttribute"/> on their way into the database, and decrypts them on their way out.</summary>
 internal static class ColumnCipher
 {
     private const string Declared = "Qingjian:Encrypted",
@@ -16,7 +16,7 @@ internal static class ColumnCipher
     private static readonly AsyncLocal<bool> Listing = new();
     private static readonly ValueConverter Bytes = new ValueConverter<byte[], byte[]>(clear => Key().Encrypt(clear), stored => Clear(stored));
 
-    /// <summary>After the property has its own conversion.</summary>
+    /// <summary>Adds the encryption to a property; call it after the property's own conversion is set.</summary>
     public static void Map(IMutableProperty property)
     {
         if (property.PropertyInfo?.GetCustomAttribute<EncryptedAttribute>() is not { } declared)
@@ -35,29 +35,29 @@ internal static class ColumnCipher
 
     public static EncryptedAttribute? Of(IProperty property) => property[Declared] as EncryptedAttribute;
 
-    /// <summary>What is written within goes under the key of this context's house.</summary>
+    /// <summary>Whatever the callback writes is encrypted with the key of this context's installation.</summary>
     public static async Task<int> Writing(DbContext db, Func<Task<int>> write)
     {
         Writer.Value = db;
         return await write();
     }
 
-    /// <summary>What is read within takes <see cref="EncryptedAttribute.InLists"/> for a value whose key is lost. Nothing read so may be saved.</summary>
+    /// <summary>Within the callback, a value whose key is lost reads as <see cref="EncryptedAttribute.InLists"/>. Nothing read this way may be saved.</summary>
     public static async Task<T> ForList<T>(Func<Task<T>> read)
     {
         Listing.Value = true;
         return await read();
     }
 
-    /// <summary>A value of the program as it would lie in its column without encryption.</summary>
+    /// <summary>Converts a program value to what its column would store without encryption.</summary>
     public static object? ClearOfValue(IProperty property, object? value) =>
         value is null || ClearConverter(property) is not { } converter ? value : converter.ConvertToProvider(value);
 
-    /// <summary>Between the values of the program and those of the column without encryption; null where they are the same.</summary>
+    /// <summary>The converter between program values and unencrypted column values; null if they are the same.</summary>
     public static ValueConverter? ClearConverter(IProperty property) =>
         Of(property) is { ByBox: false } ? property[Inner] as ValueConverter : property.GetTypeMapping().Converter;
 
-    /// <summary>The same of a value of the database. One that does not decrypt is given back as it lies.</summary>
+    /// <summary>Converts a stored value to what its column would store without encryption. A value that does not decrypt is returned unchanged.</summary>
     public static object ClearOfStored(IProperty property, object stored)
     {
         try

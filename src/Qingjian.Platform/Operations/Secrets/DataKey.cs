@@ -62,7 +62,7 @@ internal sealed class DataKey(CipherSuite suite, string id, byte[] secret)
         return stored;
     }
 
-    /// <exception cref="CryptographicException">It was changed.</exception>
+    /// <exception cref="CryptographicException">The stored value was altered.</exception>
     public string Decrypt(string stored)
     {
         try
@@ -75,7 +75,7 @@ internal sealed class DataKey(CipherSuite suite, string id, byte[] secret)
         }
     }
 
-    /// <exception cref="CryptographicException">It was changed.</exception>
+    /// <exception cref="CryptographicException">The stored value was altered.</exception>
     public byte[] Decrypt(byte[] stored) => Open(stored.AsSpan(HeadLength));
 
     private byte[] Open(ReadOnlySpan<byte> body)

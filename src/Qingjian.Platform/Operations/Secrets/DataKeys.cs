@@ -5,7 +5,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Operations.Secrets;
 
-/// <summary>A data key as the database keeps it. None is ever removed: a backup may hold values under any of them.</summary>
+/// <summary>A data key as stored in the database. No key is ever removed, because a backup may hold values under any of them.</summary>
 internal sealed class DataKeyRow
 {
     /// <summary>From 1; the highest is in use.</summary>
@@ -13,7 +13,7 @@ internal sealed class DataKeyRow
     public required string Id { get; init; }
     public CipherSuite Suite { get; init; }
 
-    /// <summary>Under the sealing keys, which lie outside the database or under the master key.</summary>
+    /// <summary>The secret, encrypted with the sealing keys, which are stored outside the database or under the master key.</summary>
     public required string Wrapped { get; init; }
     public DateTimeOffset MadeAt { get; init; }
     public required string MadeBy { get; init; }
@@ -21,13 +21,14 @@ internal sealed class DataKeyRow
     public string Head => DataKey.HeadOf(Suite, Id);
 }
 
-/// <summary>The data keys of the house in this program's memory.</summary>
+/// <summary>The installation's data keys in this program's memory.</summary>
 internal sealed class DataKeys(IServiceScopeFactory scopes, IDataProtectionProvider ring, TimeProvider clock) : IDisposable
 {
-    /// <summary>No program writes under a former key for longer.</summary>
+    /// <summary>The longest time for which a program still writes under a former key.</summary>
     public static readonly TimeSpan Remembered = TimeSpan.FromSeconds(5);
 
-    // Entity Framework shares a model among all houses of a process, so what reads a column finds the house by the key that the value names.
+    // Entity Framework shares a model among all installations in a process, so the code that reads a column finds the installation by the key that the value
+    // names.
     private static readonly ConcurrentDictionary<DataKeys, bool> Houses = new();
 
     private readonly ConcurrentDictionary<string, DataKey> opened = new(StringComparer.Ordinal);
@@ -41,7 +42,7 @@ internal sealed class DataKeys(IServiceScopeFactory scopes, IDataProtectionProvi
     {
         get
         {
-            // Writers ask while they hold a connection: only one of them takes a second.
+            // Writers read this while they hold a connection; the lock lets only one of them open a second connection.
             if (IsStale)
                 lock (asking)
                     if (IsStale)
@@ -62,7 +63,7 @@ internal sealed class DataKeys(IServiceScopeFactory scopes, IDataProtectionProvi
         return Houses.Keys.Select(installation => installation.Learn(head)).FirstOrDefault(key => key is not null) ?? throw new LostKeyException();
     }
 
-    /// <summary>The same in this house.</summary>
+    /// <summary>The key that a stored value names, looked up in this installation only.</summary>
     public DataKey Of(string head)
     {
         if (!opened.ContainsKey(head))
@@ -72,10 +73,10 @@ internal sealed class DataKeys(IServiceScopeFactory scopes, IDataProtectionProvi
 
     public bool Opens(DataKeyRow row) => opened.ContainsKey(row.Head);
 
-    /// <summary>Whether any house of this process has it: the living one lends its keys to the copy in a drill.</summary>
+    /// <summary>Whether any installation in this process has the key: in a drill, the live installation lends its keys to the copy.</summary>
     public static bool OpensAnywhere(DataKeyRow row) => Houses.Keys.Any(installation => installation.Opens(row));
 
-    /// <summary>Asks the database anew; oldest first.</summary>
+    /// <summary>Reloads the keys from the database; oldest first.</summary>
     public List<DataKeyRow> Read()
     {
         var at = clock.GetUtcNow();
@@ -98,14 +99,14 @@ internal sealed class DataKeys(IServiceScopeFactory scopes, IDataProtectionProvi
             }
             catch (CryptographicException)
             {
-                // Its sealing key is gone: the start, the check and the page say so.
+                // The row's sealing key is missing; start-up, the check and the page report this.
             }
         seen = new(rows.FindLast(Opens) is { } newest ? opened[newest.Head] : null, at);
         Houses.TryAdd(this, true);
         return rows;
     }
 
-    /// <summary>A new one, which counts once its row is committed.</summary>
+    /// <summary>Creates a new key, which takes effect once its row is committed.</summary>
     public DataKeyRow Make(int number, CipherSuite suite, string by)
     {
         var id = DataKey.NewId();
@@ -132,7 +133,7 @@ internal sealed class DataKeys(IServiceScopeFactory scopes, IDataProtectionProvi
         }
         catch (Exception fault) when (Houses.Count > 1 && fault is DbException or InvalidOperationException)
         {
-            // Another house of this process is ending.
+            // Another installation in this process is shutting down.
         }
         return opened.GetValueOrDefault(head);
     }

@@ -1,7 +1,7 @@
 namespace Qingjian.Platform.Operations.Secrets;
 
-/// <summary>The column lies encrypted; the program sees its clear value. For texts, JSON and bytes. The database cannot search, sort or compare it, and
-/// plain SQL cannot read it. Values that were stored in clear before are read, and encrypted in the background.</summary>
+/// <summary>The column is stored encrypted; the program sees its clear value. For texts, JSON and bytes. The database cannot search, sort or compare it, and
+/// plain SQL cannot read it. Values that were stored in clear before are still read, and are encrypted in the background.</summary>
 /// <param name="title">What it holds, in Chinese, for the page of the keys; columns may share one.</param>
 [AttributeUsage(AttributeTargets.Property)]
 public sealed class EncryptedAttribute(string title) : Attribute

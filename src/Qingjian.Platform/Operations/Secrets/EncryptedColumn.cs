@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore.Metadata;
 
 namespace Qingjian.Platform.Operations.Secrets;
 
-/// <summary>The values of one encrypted column as they lie in the store, texts or bytes.</summary>
+/// <summary>The stored values of one encrypted column, as texts or bytes.</summary>
 internal sealed class EncryptedColumn(IEntityType type, IProperty property)
 {
     private readonly string table = type.GetTableName()!,
@@ -16,7 +16,7 @@ internal sealed class EncryptedColumn(IEntityType type, IProperty property)
 
     private string Outside => $"FROM {table} WHERE substr({column}, 1, {DataKey.HeadLength}) <> @p0 AND length(substr({column}, 1, 1)) > 0";
 
-    /// <summary>Those of all modules.</summary>
+    /// <summary>Lists the encrypted columns of all modules.</summary>
     public static List<EncryptedColumn> All(IServiceProvider scope) =>
         [
             .. (
@@ -28,14 +28,14 @@ internal sealed class EncryptedColumn(IEntityType type, IProperty property)
             ).DistinctBy(each => each.Name),
         ];
 
-    /// <summary>How many values do not lie under this key.</summary>
+    /// <summary>Counts the values that are not encrypted with this key.</summary>
     public async Task<long> CountOutside(DbConnection store, DataKey key, CancellationToken ct)
     {
         await using var count = Command(store, $"SELECT count(*) {Outside}", [HeadOf(key)]);
         return Convert.ToInt64(await count.ExecuteScalarAsync(ct), CultureInfo.InvariantCulture);
     }
 
-    /// <summary>The next of them, in the order of their rows.</summary>
+    /// <summary>Reads the next values that are not encrypted with this key, in row order.</summary>
     /// <param name="after">Key of the last row that was seen; empty at the beginning.</param>
     public async Task<List<(object[] Row, object Value)>> NextOutside(DbConnection store, DataKey key, object[] after, int max, CancellationToken ct)
     {
@@ -49,7 +49,7 @@ internal sealed class EncryptedColumn(IEntityType type, IProperty property)
         return found;
     }
 
-    /// <summary>Exchanges a value, unless somebody has written another meanwhile. The version of its row stays, for it says the same as before.</summary>
+    /// <summary>Replaces a value, unless somebody has written another meanwhile. The row's version is unchanged, because its content is the same.</summary>
     public async Task<bool> Exchange(DbConnection store, object[] row, object was, object now, CancellationToken ct)
     {
         var text = $"UPDATE {table} SET {column} = @p0 WHERE {column} = @p1 AND ({string.Join(", ", keys)}) = ({Places(2)})";

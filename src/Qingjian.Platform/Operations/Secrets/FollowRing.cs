@@ -13,9 +13,9 @@ internal sealed class FollowRing(ClusterNotifications news, SharedRing ring, IKe
     {
         if (!ring.HasGrown)
             return Task.CompletedTask;
-        // Only a change through the key manager makes it forget what it read; this one names no key and is not kept.
+        // Only a change through the key manager clears its cache; this revocation names no key and is not stored.
         keys.RevokeKey(SharedRing.NoKey);
-        // The next use has the ring read.
+        // The next use reloads the ring.
         box.UseRing();
         return Task.CompletedTask;
     }

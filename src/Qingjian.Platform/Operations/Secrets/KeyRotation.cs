@@ -4,7 +4,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Operations.Secrets;
 
-/// <summary>Makes data keys, and tells how far the newest has come.</summary>
+/// <summary>Creates data keys, and reports the progress of re-encryption with the newest.</summary>
 public sealed class KeyRotation
 {
     private readonly PlatformDb db;
@@ -19,11 +19,11 @@ public sealed class KeyRotation
     public sealed record View(IReadOnlyList<Key> Keys, IReadOnlyList<Part> Parts);
 
     /// <param name="Number">From 1.</param>
-    /// <param name="Opens">False when the sealing key that it lies under is missing.</param>
+    /// <param name="Opens">False when the sealing key that protects it is missing.</param>
     public sealed record Key(int Number, CipherSuite Suite, DateTimeOffset MadeAt, string MadeBy, bool Opens);
 
-    /// <param name="Total">Values that lay in clear or under an earlier key; 0 until they are counted.</param>
-    /// <param name="Done">Those of them that lie under the newest key now.</param>
+    /// <param name="Total">Values that were stored in clear or under an earlier key; 0 until they are counted.</param>
+    /// <param name="Done">How many of those values are now encrypted with the newest key.</param>
     /// <param name="Unreadable">Those that do not decrypt.</param>
     public sealed record Part(string Title, long Total, long Done, long Unreadable, bool Finished);
 
@@ -66,9 +66,9 @@ public sealed class KeyRotation
         );
     }
 
-    /// <summary>Makes the next key. New values go under it at once, stored ones in the background.</summary>
+    /// <summary>Creates the next key. New values are encrypted with it at once, stored values in the background.</summary>
     /// <param name="after">Number of the key that the caller takes for the newest.</param>
-    /// <returns>False when that is another by now.</returns>
+    /// <returns>False if another key has become the newest meanwhile.</returns>
     public async Task<bool> Rotate(int after, CipherSuite suite, CancellationToken ct)
     {
         if (keys.Read()[^1].Number != after)

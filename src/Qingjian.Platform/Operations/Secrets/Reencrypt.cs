@@ -4,18 +4,18 @@ using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Platform.Operations.Secrets;
 
-/// <summary>How far one column has come under one key.</summary>
+/// <summary>The progress of re-encrypting one column with one key.</summary>
 /// <param name="KeyNumber">Number of the key.</param>
 /// <param name="Name">Table and column.</param>
-/// <param name="Total">Values that lay in clear or under another key.</param>
-/// <param name="Done">Those of them that were encrypted anew.</param>
-/// <param name="Unreadable">Those that did not decrypt; they stay as they are.</param>
+/// <param name="Total">Values that were stored in clear or under another key.</param>
+/// <param name="Done">How many of those values have been re-encrypted.</param>
+/// <param name="Unreadable">Values that did not decrypt; they stay unchanged.</param>
 /// <param name="LastRow">Key of the last row that was seen, as a JSON array.</param>
 /// <param name="Finished">A count found none left but the unreadable.</param>
 internal sealed record KeyWalk(int KeyNumber, string Name, long Total, long Done, long Unreadable, string LastRow, bool Finished);
 
-/// <summary>Brings every encrypted column under the newest key, also what an earlier version stored in clear. Each value is exchanged by a statement of its
-/// own, so nobody waits for it, and it may be cut off or run twice at any moment.</summary>
+/// <summary>Re-encrypts every encrypted column with the newest key, including values that an earlier version stored in clear. Each value is replaced by its own
+/// statement, so nobody waits for the job, and it may be interrupted or run twice at any moment.</summary>
 [Job("敏感数据加密和换钥")]
 internal sealed class Reencrypt(PlatformDb db, MainDatabase store, DataKeys keys, SecretBox box, TimeProvider clock, IServiceProvider scope) : IRecurringJob
 {
@@ -24,7 +24,7 @@ internal sealed class Reencrypt(PlatformDb db, MainDatabase store, DataKeys keys
 
     public static readonly TimeSpan Every = TimeSpan.FromSeconds(15);
 
-    /// <summary>So long after a key was made, no program writes under the one before any more.</summary>
+    /// <summary>This long after a key was created, no program writes under the previous key any more.</summary>
     public static readonly TimeSpan Settled = 3 * DataKeys.Remembered;
 
     private static readonly TimeSpan Longest = TimeSpan.FromSeconds(10);
@@ -47,7 +47,7 @@ internal sealed class Reencrypt(PlatformDb db, MainDatabase store, DataKeys keys
         if (open.Count == 0)
             return false;
 
-        // All are counted before the first is changed, so that the page can tell the share that is done.
+        // All columns are counted before the first is changed, so that the page can show the share that is done.
         var column = open.Find(each => !walks.ContainsKey(each.Name)) ?? open[0];
         var key = keys.Of(newest.Head);
         await using var connection = await store.Open(ct);
@@ -91,7 +91,7 @@ internal sealed class Reencrypt(PlatformDb db, MainDatabase store, DataKeys keys
         static object Part(JsonElement part) => part.ValueKind == JsonValueKind.Number ? part.GetInt64() : part.GetString()!;
     }
 
-    // What was written behind the walk under a former key makes it begin again.
+    // The walk starts again if values were written under a former key in rows that it had already passed.
     private static KeyWalk Counted(KeyWalk walk, long outside) =>
         walk with
         {

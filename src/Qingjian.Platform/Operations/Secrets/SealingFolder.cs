@@ -3,11 +3,11 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Operations.Secrets;
 
-/// <summary>The files of the sealing keys of a house that is no cluster. Without them its data keys, and so its records and papers, do not open.</summary>
+/// <summary>The sealing key files of a standalone installation. Without them its data keys, and so its records and papers, cannot be decrypted.</summary>
 public static class SealingFolder
 {
-    /// <summary>Before the house is copied or carried elsewhere.</summary>
-    /// <exception cref="DataFolderException">It has data keys, and the folder holds no key.</exception>
+    /// <summary>Call before the installation is copied or moved elsewhere.</summary>
+    /// <exception cref="DataFolderException">The installation has data keys, but the folder holds no sealing key.</exception>
     public static async Task Demand(MainDatabase database, CancellationToken ct)
     {
         if (database.Shared || Files(database).Length > 0 || !await database.HasTable("platform_data_key", ct))
@@ -21,7 +21,7 @@ public static class SealingFolder
             );
     }
 
-    /// <summary>Before a data key is stored under them: the framework does not promise that its files are on disk.</summary>
+    /// <summary>Flushes the key files before a data key is stored under them, because the framework does not promise that its files are on disk.</summary>
     internal static void Sync(MainDatabase database)
     {
         if (database.Shared || Files(database) is not { Length: > 0 } files)

@@ -2,21 +2,21 @@ using Microsoft.AspNetCore.DataProtection;
 
 namespace Qingjian.Platform.Operations.Secrets;
 
-/// <summary>Seals secrets that are to stay sealed in memory too, until the one place that needs them opens them. A column that keeps them bears
-/// <see cref="EncryptedAttribute"/> with <see cref="EncryptedAttribute.ByBox"/>, so that a new key reaches it.</summary>
+/// <summary>Seals secrets that must stay sealed in memory too, until the one place that needs them opens them. A column that stores them is marked with
+/// <see cref="EncryptedAttribute"/> and <see cref="EncryptedAttribute.ByBox"/>, so that it is re-encrypted with a new key.</summary>
 public sealed class SecretBox
 {
     private readonly DataKeys keys;
 
-    // What was sealed before the house had a data key lies under the sealing keys themselves.
+    // What was sealed before the installation had a data key is encrypted with the sealing keys themselves.
     private readonly IDataProtector ring;
 
     internal SecretBox(DataKeys keys, IDataProtectionProvider provider) => (this.keys, ring) = (keys, provider.CreateProtector("qingjian.secret-box.1"));
 
-    /// <summary>The sealed form, text.</summary>
+    /// <summary>Returns the sealed form of a secret, as text.</summary>
     public string Seal(string secret) => keys.Newest?.Encrypt(secret) ?? ring.Protect(secret);
 
-    /// <summary>The secret again.</summary>
+    /// <summary>Returns the original secret.</summary>
     /// <exception cref="LostKeyException">Its key is gone.</exception>
     public string Open(string sealedSecret)
     {
@@ -32,6 +32,6 @@ public sealed class SecretBox
         }
     }
 
-    /// <summary>Has the sealing keys read, and the first one made.</summary>
+    /// <summary>Loads the sealing keys, and creates the first if there is none.</summary>
     internal void UseRing() => ring.Protect("");
 }

@@ -9,7 +9,7 @@ namespace Qingjian.Platform.Operations.Secrets;
 
 internal static class SecretKeys
 {
-    /// <summary>Keeps the sealing keys in the data folder, whatever account runs the house; those of a cluster in the database.</summary>
+    /// <summary>Stores the sealing keys in the data folder, whatever account runs the program; those of a cluster in the database.</summary>
     public static IServiceCollection AddSecrets(this IServiceCollection services)
     {
         services.AddDataProtection().SetApplicationName("qingjian");
@@ -20,7 +20,7 @@ internal static class SecretKeys
                 {
                     keys.XmlRepository =
                         node.Clustered || database.Shared ? shared : new FileSystemXmlRepository(Directory.CreateDirectory(database.SealingKeys), logs);
-                    // A build must not leave a key among the sources, and has no need to hear that there is none.
+                    // A build must not leave a key among the sources, and needs no warning that there is none.
                     keys.AutoGenerateKeys = Background.Wanted;
                 }
             );

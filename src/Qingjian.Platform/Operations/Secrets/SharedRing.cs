@@ -5,7 +5,7 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Operations.Secrets;
 
-/// <summary>The key ring of a cluster: in the database, and each change is told to the other programs.</summary>
+/// <summary>The key ring of a cluster. It is stored in the database, and the other programs are notified of each change.</summary>
 internal sealed class SharedRing(SharedKeys keys, ClusterNotifications news) : IXmlRepository
 {
     public const string Prefix = "sealing/";
@@ -16,7 +16,7 @@ internal sealed class SharedRing(SharedKeys keys, ClusterNotifications news) : I
 
     private volatile int read;
 
-    /// <summary>Whether there is more than this program last read.</summary>
+    /// <summary>Whether there are more keys than this program last read.</summary>
     public bool HasGrown => keys.Below(Prefix).Count != read;
 
     public IReadOnlyCollection<XElement> GetAllElements()

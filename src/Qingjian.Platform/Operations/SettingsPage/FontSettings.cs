@@ -22,7 +22,7 @@ internal static class FontSettings
     /// <param name="Name">The face that papers ask for.</param>
     /// <param name="Chosen">Null where the nearest font is taken.</param>
     /// <param name="Printed">Null without any Chinese font.</param>
-    /// <param name="Alike">What is printed is of the same kind.</param>
+    /// <param name="Alike">Whether the printed font is of the same kind as the face.</param>
     internal sealed record FaceRow(string Name, string Use, string? Chosen, string? Printed, bool Alike);
 
     internal sealed record FileRow(string Id, string Name, string Family);
@@ -127,7 +127,7 @@ internal static class FontSettings
         CancellationToken ct
     )
     {
-        // A PDF is kept by the digest of its text, so the text has to change with the fonts.
+        // A PDF is cached by the digest of its text, so the text has to change with the fonts.
         var version = (await settingsStore.StateOf(Group, ct)).Version;
         var lines = (await faces.Look(ct)).Select(each => new Paragraph($"{each.Face.Use}应为{each.Face.Name}，现用{each.By}。"));
         var paper = new PaperContent(

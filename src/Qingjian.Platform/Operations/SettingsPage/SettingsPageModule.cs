@@ -4,10 +4,10 @@ using Qingjian.Platform.Documents.Papers.Issuing;
 
 namespace Qingjian.Platform.Operations.SettingsPage;
 
-/// <summary>The forms of 系统设置 that belong to the plumbing. Other rooms add theirs beside their options.</summary>
+/// <summary>The forms of 系统设置 that belong to the platform infrastructure. Other modules add theirs beside their options.</summary>
 public static class SettingsPageModule
 {
-    /// <summary>Where the calls of all forms lie.</summary>
+    /// <summary>The route group for the endpoints of all settings forms.</summary>
     public static RouteGroupBuilder SettingRoutes(this IEndpointRouteBuilder app) => app.MapGroup("/api/settings").WithTags("系统设置").ForWholeInstallation();
 
     internal static IServiceCollection AddSettingsPage(this IServiceCollection services)

@@ -7,8 +7,8 @@ using Qingjian.Platform.Operations.Guide;
 
 namespace Qingjian.Platform.Operations.SettingsPage;
 
-/// <summary>What the opening guide says of the plumbing's settings; each answer is null where nothing is lacking. A choice to do without counts as done.
-/// </summary>
+/// <summary>Checks the platform's settings for the opening guide; each check returns null if nothing is lacking. A decision to do without counts as
+/// done.</summary>
 public sealed class SiteReadiness(SettingsStore settingsStore, IConfiguration now, IServiceProvider scope)
 {
     public OpeningLack? Address() =>
@@ -35,7 +35,7 @@ public sealed class SiteReadiness(SettingsStore settingsStore, IConfiguration no
             _ => null,
         };
 
-    /// <param name="form">The form of the page that mends it.</param>
+    /// <param name="form">The form on the settings page that fixes the lack.</param>
     public static OpeningLack Lack(string title, string detail, string action, string form) =>
         new(title, detail, action, $"/settings?open={form}", Permission.ManageSettings);
 }

@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Contract.Imports;
 
-// What is said of things that were looked up by a name, and of values that fill an empty cell.
+// Messages about entities that were looked up by name, and about values that fill an empty cell.
 public sealed partial class Cells
 {
     /// <summary>The option with which the sender turns down all candidates.</summary>
@@ -16,10 +16,11 @@ public sealed partial class Cells
             Stores(title, value, why ?? "没有填写，取默认值。", byDefault || why is null);
     }
 
-    /// <summary>The same for a day.</summary>
+    /// <summary>Reports the day that is stored for a cell that was left empty.</summary>
     public void Fills(string title, DateOnly? day, string why) => Fills(title, day?.ToString("O", CultureInfo.InvariantCulture), why);
 
-    /// <summary>Says which registered thing a cell was taken for, unless the cell has its name, alone or behind a code as in a drop-down list.</summary>
+    /// <summary>Reports which registered entity a cell was matched to, unless the cell has that entity's name, alone or after a code as in a drop-down
+    /// list.</summary>
     public void Names(string title, string name, string? why = null)
     {
         var (text, key) = (UserInput.Text(row.Cells[Column(title)]), UserInput.NameKey(name));
@@ -42,12 +43,12 @@ public sealed partial class Cells
             Stores(title, divisions.NameOf(code), why ?? before?.Why, before?.ByDefault ?? byDefault);
     }
 
-    /// <summary>Asks which of some registered things a cell means. Null, with a fault of the cell, while none is chosen.</summary>
+    /// <summary>Asks which of several registered entities a cell means. Null, with a fault on the cell, while none is chosen.</summary>
     /// <param name="title">Column.</param>
     /// <param name="candidates">What it may mean. Where there are none, too many, or two that read alike, the row is handed back.</param>
     /// <param name="label">Tells a candidate from the others.</param>
     /// <param name="why">One short sentence that says why it is not clear.</param>
-    /// <param name="fault">How to mend the cell in the file.</param>
+    /// <param name="fault">How to fix the cell in the file.</param>
     public T? Which<T>(string title, IEnumerable<T> candidates, Func<T, string> label, string why, string fault, string? typed = null)
         where T : class
     {

@@ -42,7 +42,7 @@ public sealed partial class Cells
     /// <summary>Puts the row on the map of the check page.</summary>
     /// <param name="name">What the map calls it.</param>
     /// <param name="longitude">Degrees CGCS2000, as it will be stored; null where the row has no place.</param>
-    /// <param name="latitude">The same.</param>
+    /// <param name="latitude">Degrees CGCS2000, as it will be stored; null where the row has no place.</param>
     public void LiesAt(string name, double? longitude, double? latitude) =>
         drawn = (longitude, latitude) is ({ } east, { } north) && new Coordinates(east, north).AreInChina ? new(name, new Point(east, north)) : null;
 
@@ -57,7 +57,7 @@ public sealed partial class Cells
         var own = scope.PadRight(6, '0');
         if (read.LacksMeridian)
         {
-            // The zones of three degrees hold those of six.
+            // The central meridians of the 3° zones include those of the 6° zones.
             var corner = read with { Geometry = new Point(read.Geometry.Coordinate) };
             var meridians = Enumerable.Range(25, 21).Select(zone => 3 * zone).ToList();
             if (meridians.FindAll(meridian => !LiesOutside(corner.Around(meridian).Geometry)) is { Count: > 0 } fitting)
@@ -87,7 +87,7 @@ public sealed partial class Cells
             return null;
         }
 
-        // A few corners tell it.
+        // A sample of the corners is enough to decide.
         bool LiesOutside(Geometry geometry) =>
             geometry.Coordinates.Chunk((geometry.NumPoints / 8) + 1).All(some => divisions.IsOutside(own, some[0].X, some[0].Y));
     }

@@ -36,9 +36,9 @@ public sealed partial class Cells
         return number;
     }
 
-    /// <summary>A percentage. What is less than people write there, but a number, is a share that lost its percent sign, and is handed back.</summary>
+    /// <summary>A percentage. A number below the plausible minimum is taken for a share that lost its percent sign, and the row is handed back.</summary>
     /// <param name="title">Column.</param>
-    /// <param name="min">The smallest percentage that makes sense, beside none.</param>
+    /// <param name="min">The smallest plausible percentage, apart from zero.</param>
     public decimal? Percent(string title, decimal min)
     {
         if (Number(title) is not { } number)
@@ -115,7 +115,7 @@ public sealed partial class Cells
             ? Moment(title, Text(title), UserInput.Moment(day, time), withClock: true)
             : Moment(title, Text(title), UserInput.Moment(day), withClock: false);
 
-    /// <summary>A last day; words for “for good” stand for none.</summary>
+    /// <summary>A last day; words meaning “indefinitely” give null.</summary>
     public DateOnly? LastDay(string title, DateOnly? first = null) => IsForGood(Term(title)?.Last ?? Text(title)) ? null : EndOfTerm(title, first);
 
     /// <summary>The first day of a term that stands whole in one cell, such as 2023-06-30至2028-06-29; null for any other cell.</summary>
@@ -178,7 +178,7 @@ public sealed partial class Cells
         }
     }
 
-    /// <summary>Yes or no, see <see cref="UserInput.Flag(string, string)"/>; empty is no. Any other word is asked.</summary>
+    /// <summary>Yes or no, see <see cref="UserInput.Flag(string, string)"/>; empty is no. The sender is asked about any other word.</summary>
     public bool Flag(string title)
     {
         var text = Optional(title) ?? (AsTyped(title) == "无" ? "无" : "");
@@ -190,8 +190,8 @@ public sealed partial class Cells
         return yes;
     }
 
-    /// <summary>One of the named choices, see <see cref="UserInput.Choice{T}"/>; the default when empty. A word that is not plain is asked. Of several words for
-    /// one value the first is that of the pages.</summary>
+    /// <summary>One of the named choices, see <see cref="UserInput.Choice{T}"/>; the default when empty. The sender is asked about an unclear word. Of several
+    /// words for one value, the first is the one that the pages show.</summary>
     public T Choice<T>(string title, IReadOnlyList<(string Word, T Value)> choices, T otherwise)
     {
         ArgumentNullException.ThrowIfNull(choices);
@@ -208,7 +208,7 @@ public sealed partial class Cells
     /// <summary>Some of the named choices, with 、 between them; each is read as <see cref="Choice{T}"/> reads one.</summary>
     public IReadOnlyList<string> Several(string title, IReadOnlyList<string> choices) => Several(title, [.. choices.Select(choice => (choice, choice))]);
 
-    /// <summary>The same where several words mean one choice.</summary>
+    /// <summary>Reads several choices, where more than one word may mean the same choice.</summary>
     public IReadOnlyList<string> Several(string title, IReadOnlyList<(string Word, string Value)> words)
     {
         var choices = words.Select(each => each.Word);
@@ -284,7 +284,7 @@ public sealed partial class Cells
             _ => null,
         };
 
-    /// <summary><see cref="Stores"/> for a figure, unless the cell is that figure in another print: 1,200.0 or 1200 t for 1200.</summary>
+    /// <summary><see cref="Stores"/> for a figure, unless the cell is the same figure in another notation: 1,200.0 or 1200 t for 1200.</summary>
     /// <param name="title">Column.</param>
     /// <param name="figure">As the pages will show it.</param>
     /// <param name="unit">Its unit, or empty.</param>
@@ -310,7 +310,7 @@ public sealed partial class Cells
 
     private static string Plain(decimal number) => UserInput.Trimmed(number).ToString(CultureInfo.InvariantCulture);
 
-    // 5台 below 数量, and 30天 below 天数.
+    // Removes the counting word from a number: 5台 in the column 数量, and 30天 in the column 天数.
     private static string Uncounted(string title, string text) =>
         Counted().Match(text) is { Success: true } counted
         && (counted.Groups["piece"].Success || title.Contains(counted.Groups["word"].Value, StringComparison.Ordinal))
@@ -347,7 +347,7 @@ public sealed partial class Cells
         return at;
     }
 
-    // 2026/3/1 9:00 is 2026-03-01 09:00 in another print; 24:00, 下午3点 and 46082 are not.
+    // Reports the stored time unless only the notation differs: 2026/3/1 9:00 equals 2026-03-01 09:00, but 24:00, 下午3点 and 46082 are reported.
     private void ShowsTime(string title, string text, DateTime at, bool withClock)
     {
         var form =
@@ -367,7 +367,7 @@ public sealed partial class Cells
         if (match.At >= 0)
             return match.At;
         var near = match.Near.Select(at => choices[at]).ToList();
-        // A few choices are buttons and keep their places. Of many, what the word resembles comes first, and what it denies last.
+        // A few choices are shown as buttons and keep their order. With many, the choices that the word resembles come first, and those that it negates last.
         var many = choices.DistinctBy(choice => choice.Value).Count() > MaxButtons;
         List<string> options =
         [
@@ -383,7 +383,7 @@ public sealed partial class Cells
         return Asked(title, text, options, why) is { } chosen ? choices.Select(choice => choice.Word).ToList().IndexOf(chosen) : -1;
     }
 
-    // A whole sentence stands in the wrong column, and is nothing to settle for all rows.
+    // A whole sentence is in the wrong column, so it is a fault and not a word to settle for all rows.
     private string? Asked(string title, string text, IReadOnlyList<string> options, string why)
     {
         if (text.Length <= LongestWord && options.Count > 0)
@@ -401,7 +401,7 @@ public sealed partial class Cells
     [GeneratedRegex(@"^(?<sign>≤?)\s*(?<limit>[0-9]+(\.[0-9]+)?)\s*\(\s*(?<limit>[0-9]+(\.[0-9]+)?)\s*\)\s*(?<unit>\p{L}.{0,15})?$")]
     private static partial Regex TwoLimits();
 
-    // What is to be kept up afterwards has no day.
+    // A duty that continues afterwards has no day.
     [GeneratedRegex(
         @"^(?:立[行即知][立整]改,?)?(?:于|限于?|截[至止]到?)?(?<when>(?<year>[0-9]{4})年?年[底末内]|(?<count>[0-9]{1,3}|[一二两三四五六七八九十]{1,3})[日天](?=[之以]?内)|.+?)"
             + "[之以]?[前内]?(?:完成整改|整改完成|整改到位|完成)?[,;、]?(?:并?(?:长期坚持|持续推进))?。?$"

@@ -25,7 +25,8 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
     /// <summary>See <see cref="CheckedRow.Effect"/>.</summary>
     public string? Effect { get; set; }
 
-    /// <summary>The text of a column; empty when it is not filled in, when a sign stands there for nothing, or when an office program spoilt it.</summary>
+    /// <summary>The text of a column; empty when it is not filled in, when it holds a placeholder for "nothing", or when an office program corrupted
+    /// it.</summary>
     public string Text(string title)
     {
         var text = UserInput.Filled(row.Cells[Column(title)]);
@@ -40,7 +41,7 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
         return "";
     }
 
-    /// <summary>The text with the signs that stand for nothing.</summary>
+    /// <summary>The text as typed, including placeholders for "nothing".</summary>
     public string AsTyped(string title)
     {
         verbatim.Add(Column(title));
@@ -80,7 +81,7 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
             Cells = [.. row.Cells.Select((text, at) => doubts.Find(doubt => doubt.Column == at && doubt.Typed == UserInput.Text(text))?.Chosen ?? text)],
         };
 
-    /// <summary>Leaves the row out because what it speaks of is stored already, and this import does not change it.</summary>
+    /// <summary>Leaves the row out because its entity is already stored, and this import does not change it.</summary>
     public void Known(string title, string message)
     {
         isKnown = true;
@@ -117,7 +118,7 @@ public sealed partial class Cells(IReadOnlyList<TemplateColumn> columns, ImportR
     /// <param name="take">Prepares the change of a good row.</param>
     public CheckedRow Close(IReadOnlyDictionary<string, string> titles, Func<Task<AuditRecord?>> take)
     {
-        // Where the cell itself is spoilt, what the form says of an empty field only confuses.
+        // If the cell itself is unreadable, the form's message about an empty field would only confuse.
         List<CellRemark> faults =
         [
             .. Faults

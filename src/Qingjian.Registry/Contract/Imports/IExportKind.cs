@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Contract.Imports;
 
-/// <summary>A kind that reads measurements as other systems export them. Its files are kept as evidence, may come by the thousand, and what they say can be
+/// <summary>A kind that reads measurements as other systems export them. Its files are stored as evidence and may come by the thousand, and their values can be
 /// judged.</summary>
 public interface IExportKind : IUndoingKind
 {
@@ -21,7 +21,7 @@ public interface IExportKind : IUndoingKind
     /// <summary>What the rows that were checked since <see cref="IImportKind.Begin"/> would be judged as. Nothing is written.</summary>
     Task<ImportVerdicts> Verdicts(CancellationToken ct);
 
-    /// <summary>Has what an import stored judged, in the background.</summary>
+    /// <summary>Starts judging, in the background, the values that an import stored.</summary>
     Task Judge(string importId, CancellationToken ct);
 
     /// <summary>How far the judging of an import has come.</summary>
@@ -57,7 +57,7 @@ public sealed record SheetHints(IReadOnlyList<string> Texts, IReadOnlyList<(stri
 /// <param name="DaysExceeded">Those of them above their limit.</param>
 public sealed record VerdictCounts(int Compliant = 0, int Exceeded = 0, int Warned = 0, int Invalid = 0, int Waiting = 0, int Days = 0, int DaysExceeded = 0)
 {
-    /// <summary>Both together.</summary>
+    /// <summary>The sum of both counts.</summary>
     public VerdictCounts Plus(VerdictCounts other) =>
         new(
             Compliant + other.Compliant,
@@ -86,7 +86,7 @@ public sealed record ImportVerdicts(
     VerdictChart? Chart
 );
 
-/// <summary>What a value comes to, from the least to the most pressing.</summary>
+/// <summary>The verdict on a value, from the least to the most pressing.</summary>
 public enum ValueVerdict
 {
     /// <summary>Within its limit.</summary>
@@ -109,7 +109,7 @@ public enum ValueVerdict
 /// <param name="Sheet">Name of its sheet where several were read.</param>
 /// <param name="Text">In a few words.</param>
 /// <param name="Verdict">The most pressing of its values.</param>
-/// <param name="Cells">What the values that are not compliant come to, by the title of their column in the template.</param>
+/// <param name="Cells">The verdicts on the values that are not compliant, by the title of their column in the template.</param>
 public sealed record RowVerdict(int Number, string? Sheet, string Text, ValueVerdict Verdict, IReadOnlyDictionary<string, ValueVerdict> Cells);
 
 /// <param name="Title">Outlet, factor and day.</param>
@@ -120,16 +120,16 @@ public sealed record VerdictChart(string Title, string Unit, decimal? Limit, IRe
 
 /// <param name="Hour">0 to 23.</param>
 /// <param name="Value">As it is compared with the limit.</param>
-/// <param name="Verdict">What it comes to.</param>
+/// <param name="Verdict">The verdict on the value.</param>
 public sealed record ChartedHour(int Hour, decimal Value, ValueVerdict Verdict);
 
 /// <param name="Asked">The bureau has asked for the import to be judged.</param>
-/// <param name="Days">Days of outlets that it speaks of.</param>
+/// <param name="Days">The number of outlet-days that the import covers.</param>
 /// <param name="DaysLeft">Those that wait for their verdicts.</param>
 /// <param name="Path">The list of verdicts over these days; null where the import holds nothing.</param>
 public sealed record ImportJudging(bool Asked, int Days, int DaysLeft, string? Path);
 
-/// <summary>Stored rows that a person should hold against their file.</summary>
+/// <summary>Stored rows that a person should compare with their file.</summary>
 /// <param name="Subject">Firm and outlet.</param>
 /// <param name="Span">Their first and last day.</param>
 /// <param name="Rows">How many.</param>

@@ -8,13 +8,13 @@ namespace Qingjian.Registry.Contract.Imports;
 /// <param name="Sheet">Name of its sheet where several were read.</param>
 public sealed record ImportRow(int Number, IReadOnlyList<string> Cells, string? Sheet = null)
 {
-    /// <summary>Faults that it had against other rows when those were taken in. They hold on, although those rows have left the list.</summary>
+    /// <summary>Conflicts that this row had with other rows when those were imported. They remain, although those rows have left the list.</summary>
     public IReadOnlyList<CellRemark>? Clashes { get; init; }
 
     /// <summary>What the sender has said that doubtful words of this row mean.</summary>
     public IReadOnlyList<SettledWord>? Settled { get; init; }
 
-    /// <summary>The table is an export of a list that holds imported things. It tells of them in the list's words, and so corrects none.</summary>
+    /// <summary>The table is an export of a list of imported entities. It describes them in the list's wording, and so corrects none of them.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Exported { get; init; }
 
@@ -22,7 +22,7 @@ public sealed record ImportRow(int Number, IReadOnlyList<string> Cells, string? 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public IReadOnlyList<string>? Unread { get; init; }
 
-    /// <summary>Its values may stand in such a column, of which nobody has said yet that it is not needed.</summary>
+    /// <summary>Whether the row has values in an unread column that nobody has yet declared unneeded.</summary>
     public bool AwaitsColumn() => Unread?.Any(heading => Settled?.Any(word => word.Typed == heading) != true) == true;
 
     /// <summary>第3行, 工作表“大气环境”第3行.</summary>
@@ -31,10 +31,10 @@ public sealed record ImportRow(int Number, IReadOnlyList<string> Cells, string? 
 
 /// <summary>One wrong or remarkable cell.</summary>
 /// <param name="Column">Column of the template, from 0; -1 for the row as a whole.</param>
-/// <param name="Message">Simplified Chinese: what and how to mend.</param>
+/// <param name="Message">Simplified Chinese: what is wrong and how to fix it.</param>
 public sealed record CellRemark(int Column, string Message);
 
-/// <summary>What will be stored for a cell that says it otherwise.</summary>
+/// <summary>The value that will be stored for a cell, where it differs from the cell's text.</summary>
 /// <param name="Column">Column of the template, from 0.</param>
 /// <param name="Value">As the pages will show it.</param>
 /// <param name="Why">One short sentence, or null where the step is plain.</param>
@@ -61,7 +61,7 @@ public sealed record SettledWord(int Column, string Typed, string Chosen);
 /// <param name="To">As in the file.</param>
 public sealed record CellChange(int Column, string From, string To);
 
-/// <summary>A checked row: good rows carry what takes them in.</summary>
+/// <summary>A checked row; a good row carries the function that imports it.</summary>
 /// <param name="Row">The row.</param>
 /// <param name="Faults">Wrong cells.</param>
 /// <param name="Notes">Cells to look at.</param>
@@ -84,7 +84,7 @@ public sealed record CheckedRow(ImportRow Row, IReadOnlyList<CellRemark> Faults,
     /// <summary>Words that may mean several things, settled or not. One that is not settled is a fault too.</summary>
     public IReadOnlyList<CellDoubt> Doubts { get; init; } = [];
 
-    /// <summary>The row is not taken because what it speaks of is stored already. Its fault says so, and there is nothing to mend.</summary>
+    /// <summary>The row is not imported because its entity is already stored. Its fault says so, and there is nothing to fix.</summary>
     public bool IsKnown { get; init; }
 
     /// <summary>What follows from taking the row that the sender should know before, in a few words that are the same for all such rows.</summary>
@@ -94,7 +94,7 @@ public sealed record CheckedRow(ImportRow Row, IReadOnlyList<CellRemark> Faults,
 /// <summary>Checks the rows of one file, in their order: against what is stored, and against the rows before.</summary>
 public delegate ValueTask<CheckedRow> CheckRow(ImportRow row);
 
-/// <summary>A kind of table that can be imported. Each room brings its own; upload, headings, preview, progress and the rows handed back are the same for
+/// <summary>A kind of table that can be imported. Each module brings its own; upload, headings, preview, progress and the rows handed back are the same for
 /// all.</summary>
 public interface IImportKind
 {
@@ -113,7 +113,7 @@ public interface IImportKind
     /// <summary>What a person must hold to import it.</summary>
     Permission Duty { get; }
 
-    /// <summary>Whether somebody may import it, where people of several duties may.</summary>
+    /// <summary>Whether a caller may import this kind, where several permissions allow it.</summary>
     bool IsFor(Caller caller) => caller.May(Duty);
 
     /// <summary>Where it stands among the kinds offered, small first: what others refer to comes before them.</summary>

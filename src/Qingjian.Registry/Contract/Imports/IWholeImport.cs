@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Contract.Imports;
 
-/// <summary>A kind whose rows make one thing together, such as a standard. It is taken whole or not at all.</summary>
+/// <summary>A kind whose rows together make one entity, such as a standard. It is imported whole or not at all.</summary>
 public interface IWholeImport : IImportKind
 {
     /// <summary>Stores what the rows say that were checked since <see cref="IImportKind.Begin"/>; all of them were good.</summary>

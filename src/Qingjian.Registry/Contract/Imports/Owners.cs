@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.Contract.Imports;
 
-/// <summary>Finds the enterprise and outlet that a row speaks of: by credit code, permit or full name. Made by <see cref="ISources.Owners"/>.</summary>
+/// <summary>Finds the enterprise and outlet that a row refers to: by credit code, permit or full name. Created by <see cref="ISources.Owners"/>.</summary>
 public sealed class Owners
 {
     /// <summary>Usual title of the column that names the enterprise.</summary>
@@ -16,7 +16,7 @@ public sealed class Owners
     public static IReadOnlyList<string> OutletAlso { get; } =
     ["排口编号", "排污口编号", "排放口代码", "监测点编号", "排口", "排放口名称", "排放口", "监测点位", "点位名称"];
 
-    // Each unknown name is held against all registered ones; a file with more of them than this is the wrong file.
+    // Each unknown name is compared with all registered names; a file with more unknown names than this is the wrong file.
     private const int MaxSearched = 5_000;
     private const int ShortestStem = 4;
     private const int MaxAlike = 5;
@@ -54,7 +54,7 @@ public sealed class Owners
         stems = new(() => [.. enterprises.Select(e => (Stem(e.Name), e))]);
     }
 
-    /// <summary>The enterprise of a row, or null with a fault of its cell. Who may see one alone need not name it.</summary>
+    /// <summary>The enterprise of a row, or null with a fault on its cell. A caller who may see only one enterprise need not name it.</summary>
     public SourceEnterprise? Enterprise(Cells cells, string title = EnterpriseTitle)
     {
         ArgumentNullException.ThrowIfNull(cells);
@@ -77,7 +77,8 @@ public sealed class Owners
             : cells.Which(title, Alike(text), Label, "没有登记这个名称，只有相近的。", $"管辖范围内没有登记“{text}”，请先登记企业，或者核对代码和名称。");
     }
 
-    /// <summary>The enterprise of a row that has a column for each: the code decides, the name among its plants and where there is no code.</summary>
+    /// <summary>The enterprise of a row that has separate columns for code and name. The code decides; the name chooses among the code's plants, and is used
+    /// alone if there is no code.</summary>
     public SourceEnterprise? Enterprise(Cells cells, string codeTitle, string nameTitle)
     {
         ArgumentNullException.ThrowIfNull(cells);
@@ -91,8 +92,8 @@ public sealed class Owners
         return null;
     }
 
-    /// <summary>For a table that also holds firms which are not registered: the source that the sender takes a similar name for. Null where name or code
-    /// is registered as it stands, where nothing is similar, where he says that it is none of them, and while the row waits for his answer.</summary>
+    /// <summary>For a table that also holds unregistered firms: asks the sender whether a similar name means a registered source, and returns that source. Null
+    /// if the name or code is registered as written, if nothing is similar, if he chooses none of them, and while the row waits for his answer.</summary>
     public SourceEnterprise? Meant(Cells cells, string title, string code)
     {
         ArgumentNullException.ThrowIfNull(cells);
@@ -115,13 +116,13 @@ public sealed class Owners
         return [.. new[] { byCode[code], byPermit[code], byName[name], byLegalName[name] }.FirstOrDefault(found => found.Any()) ?? []];
     }
 
-    /// <summary>The name of the one registered enterprise that a text holds, such as the name of a file. A name that stands there without its legal form
-    /// comes back without it, so that the import asks.</summary>
+    /// <summary>The name of the only registered enterprise that a text contains, such as the name of a file. A name that appears without its legal form is
+    /// returned without it, so that the import asks.</summary>
     public string? NameIn(string text)
     {
         var key = UserInput.NameKey(text);
         var held = stems.Value.Where(e => e.Stem.Length >= ShortestStem && key.Contains(e.Stem, StringComparison.Ordinal)).ToList();
-        // The name of a plant holds that of its company.
+        // The name of a plant contains the name of its company.
         return held.Where(e => !held.Exists(other => other.Stem != e.Stem && other.Stem.Contains(e.Stem, StringComparison.Ordinal)))
                 .Select(e => key.Contains(UserInput.NameKey(e.Source.Name), StringComparison.Ordinal) ? e.Source.Name : e.Stem)
                 .Distinct()
@@ -133,7 +134,7 @@ public sealed class Owners
             : null;
     }
 
-    // The second text is a name or the number of a permit: a row has one cell for either.
+    // The text is a name or a permit number, because a row has one cell for either.
     private static SourceEnterprise? Pick(IReadOnlyList<SourceEnterprise> plants, string text, Cells cells, string title)
     {
         if (!Plants.Pick(plants, text, text).Try(out var plant, out var why))
@@ -152,7 +153,7 @@ public sealed class Owners
     private static string Label(SourceEnterprise source) =>
         $"{source.Name}（{source.DivisionName}{((source.PermitNo ?? source.CreditCode) is { } code ? $"，{code}" : "")}）";
 
-    /// <summary>Those whose name holds the text or is held by it, whatever the legal form.</summary>
+    /// <summary>The enterprises whose name contains the text or is contained in it, ignoring the legal form.</summary>
     public IReadOnlyList<SourceEnterprise> Alike(string text)
     {
         var stem = Stem(text);

@@ -3,7 +3,7 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Imports.Files;
 
-/// <summary>一批文件: many exports that are checked, asked about, taken and taken back as one batch.</summary>
+/// <summary>一批文件: many export files that are checked, clarified, imported and undone as one batch.</summary>
 internal static class ManyFiles
 {
     private const int MaxShown = 300;
@@ -11,7 +11,7 @@ internal static class ManyFiles
     /// <param name="Working">Files are being read right now.</param>
     /// <param name="Files">All files of the batch.</param>
     /// <param name="FilesLeft">Those that are still to be checked or taken.</param>
-    /// <param name="FilesWaiting">Those of which something needs a person.</param>
+    /// <param name="FilesWaiting">The files that need a person's attention.</param>
     /// <param name="Sum">Over all files; its doubts are the open questions, each once.</param>
     /// <param name="Shown">The files that need a person, then those with exceedances, then others.</param>
     internal sealed record View(
@@ -82,7 +82,7 @@ internal static class ManyFiles
         {
             await ImportBatch.Release(batch.Id, db);
         }
-        // A page sends hundreds of files one after the other, and asks for the rest when it has.
+        // A page sends hundreds of files one after the other, and requests the full view only after the last.
         var count = await ImportFile.Many(db, batch.Id).CountAsync(ct);
         return new View(batch.Id, batch.FileName, false, batch.Taken, count, count, 0, new(), []);
     }
@@ -156,7 +156,7 @@ internal static class ManyFiles
         : !kinds.Allowed(kind.Key)!.Value.Try(out _, out var why) ? why.WithStatus(403)
         : await Start(id, kind, FileStep.Take, file => file.Check.Good > 0 || file.Step != FileStep.None, judge == true, db, line, ct);
 
-    /// <summary>What a file waits for is given up. Its good rows can still be taken.</summary>
+    /// <summary>Abandons the rows of a file that are waiting. Its good rows can still be imported.</summary>
     private static async Task<Outcome<View>> Leave(string id, int number, ImportKinds kinds, RegistryDb db, CancellationToken ct)
     {
         if (
@@ -193,7 +193,7 @@ internal static class ManyFiles
         return await ViewOf(id, db, ct);
     }
 
-    // What came in by itself in the night is finished by whoever is there in the morning.
+    // Colleagues' batches are found too, so that a batch that arrived automatically at night can be finished by whoever is there in the morning.
     private static async Task<IExportKind?> Find(string id, ImportKinds kinds, RegistryDb db, CancellationToken ct) =>
         await PastImports.OfColleagues(db, kinds).SingleOrDefaultAsync(b => b.Id == id, ct) is { } batch && await ImportFile.Many(db, id).AnyAsync(ct)
             ? kinds.Named(batch.Kind) as IExportKind

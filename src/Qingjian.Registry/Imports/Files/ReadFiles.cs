@@ -12,7 +12,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
     // An answer may bring up another question in the same row.
     private const int MaxRounds = 3;
 
-    /// <summary>Keeps a file, or each table in a zip, as further files of a batch that has been claimed.</summary>
+    /// <summary>Stores a file, or each table in a zip, as further files of a claimed batch.</summary>
     public async Task<Refusal?> Add(string id, Stream content, string name, FileStep step, CancellationToken ct)
     {
         var number = await ImportFile.Many(db, id).CountAsync(ct);
@@ -44,8 +44,8 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
         return null;
     }
 
-    /// <summary>Checks or takes each file of a claimed batch, as its step says, and gives the batch back.</summary>
-    /// <param name="judge">What is taken is judged.</param>
+    /// <summary>Checks or imports each file of a claimed batch, according to its step, and then releases the batch.</summary>
+    /// <param name="judge">Whether the imported values are judged.</param>
     public async Task Run(string id, IExportKind kind, bool judge, CancellationToken ct)
     {
         await using var lease = await take.WaitForTurn(kind, ct);
@@ -82,7 +82,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
                         : file.Check;
                 if (takes && file.Check.Good > 0)
                 {
-                    // Rows that were good a moment ago and are left now met another import. They stay good, and are taken the next time.
+                    // Rows that were good a moment ago but were not imported have clashed with another import. They stay good, and are imported the next time.
                     var lost = await Take(id, kind, columns, good, ct);
                     taken += file.Check.Good - lost;
                     file.Check = file.Check with { Good = lost, Known = file.Check.Known + file.Check.Good - lost };
@@ -169,7 +169,7 @@ internal sealed class ReadFiles(RegistryDb db, ISources sources, FileStore store
             ],
         };
 
-    // Gives the number of rows that were not taken.
+    // Imports the rows and returns how many were not imported.
     private async Task<int> Take(string id, IExportKind kind, IReadOnlyList<TemplateColumn> columns, List<CheckedRow> rows, CancellationToken ct)
     {
         var left = 0;

@@ -4,8 +4,8 @@ using Qingjian.Registry.Contract.Imports;
 
 namespace Qingjian.Registry.Imports.Files;
 
-/// <summary>Takes what lies in each watched folder as one batch. A file is removed from the folder once it is in the store of files, so a run that breaks
-/// off loses none; what it has kept and not yet read shows as a batch that waits.</summary>
+/// <summary>Imports the contents of each watched folder as one batch. A file is removed from the folder once it is in the file store, so an interrupted run
+/// loses none; files that were stored but not yet read appear as a waiting batch.</summary>
 [Job("自动导入文件夹里的表格")]
 internal sealed class WatchFolders(RegistryDb db, IPostHolders holders, IServiceScopeFactory scopes, IOptions<ImportOptions> options, MainDatabase database)
     : IRecurringJob
@@ -15,7 +15,7 @@ internal sealed class WatchFolders(RegistryDb db, IPostHolders holders, IService
     // A file that was written a moment ago may still be growing.
     private static readonly TimeSpan Rest = TimeSpan.FromMinutes(1);
 
-    // A link could lead anywhere on the server.
+    // Links are skipped, because a link could lead anywhere on the server.
     private static readonly EnumerationOptions Inside = new()
     {
         RecurseSubdirectories = true,

@@ -5,7 +5,7 @@ namespace Qingjian.Registry.Imports.Files;
 /// <summary>Settings of imports (section <c>Imports</c>).</summary>
 internal sealed class ImportOptions
 {
-    /// <summary>Where the watched folders of all bureaus lie; <c>incoming</c> in the data folder when it is not set.</summary>
+    /// <summary>The parent of all bureaus' watched folders; <c>incoming</c> in the data folder when it is not set.</summary>
     public string? Folder { get; set; }
 }
 

@@ -8,25 +8,25 @@ internal sealed class Account : IdentityUser<string>
 {
     public required string PersonId { get; set; }
 
-    /// <summary>The id under which it acted before it was joined to its person; null for one that always had him, or has nobody.</summary>
+    /// <summary>The person id under which the account acted before it was linked to its person; null if it always had that person, or has none.</summary>
     public string? FormerPersonId { get; set; }
 
-    /// <summary>The name that it bore then, where that was kept.</summary>
+    /// <summary>The account's name before it was linked, where that was stored.</summary>
     public string? FormerName { get; set; }
     public required string DisplayName { get; set; }
     public bool Disabled { get; set; }
 
-    /// <summary>Account in the bureau's WeCom, where the person is told of what concerns his enterprises; null for none.</summary>
+    /// <summary>Account in the bureau's WeCom, where the person is notified about his enterprises; null for none.</summary>
     public string? WeCom { get; set; }
 
-    /// <summary>Somebody else knows the password (a new account, a reset): the first sign-in changes it.</summary>
+    /// <summary>Somebody else knows the password (a new account, a reset), so it must be changed at the first sign-in.</summary>
     public bool MustChange { get; set; }
 
-    /// <summary>When the password in force was set; null for accounts seeded with the demo city, whose password does not age.</summary>
+    /// <summary>When the current password was set; null for accounts seeded with the demo city, whose password does not expire.</summary>
     public DateTimeOffset? PasswordSince { get; set; }
 }
 
-/// <summary>A password that was in force once, as its hash.</summary>
+/// <summary>The hash of a former password.</summary>
 internal sealed class OldPassword
 {
     public required string Id { get; init; }
@@ -52,13 +52,13 @@ internal sealed class Post
     public required DateOnly Since { get; set; }
     public DateOnly? Until { get; set; }
 
-    /// <summary>The first day that was asked for, until the head approves the post; null for a post that needs no approval or has it.</summary>
+    /// <summary>The requested first day, while the post awaits the head's approval; null for a post that needs no approval or has it.</summary>
     public DateOnly? AskedFrom { get; set; }
 
-    /// <summary>Puts off its first day for good, so that no question about who holds a post finds it before the approval.</summary>
+    /// <summary>Sets the first day to the maximum date, so that no query for held posts finds this one before the approval.</summary>
     public void AwaitApproval() => (AskedFrom, Since) = (Since, DateOnly.MaxValue);
 
-    /// <summary>Its title for the audit trail.</summary>
+    /// <summary>The title for the audit log.</summary>
     public string Said() => AskedFrom is null ? Title : $"{Title}（待局领导批准）";
 }
 
@@ -70,14 +70,14 @@ internal sealed class Tenure
     public DateOnly? LeftOn { get; init; }
 }
 
-/// <summary>A signed-in browser or a script's personal token; only the SHA-256 of the secret is kept.</summary>
+/// <summary>A signed-in browser or a script's personal token; only the SHA-256 of the secret is stored.</summary>
 internal sealed class Session
 {
     public required string Hash { get; init; }
     public required string AccountId { get; init; }
     public required string PostId { get; set; }
 
-    /// <summary>All enterprises for which the person holds a post are looked at together.</summary>
+    /// <summary>Whether the session shows all enterprises for which the person holds a post together.</summary>
     public bool Together { get; set; }
 
     /// <summary><c>browser</c>, <c>token</c> or <c>screen</c>.</summary>
@@ -88,7 +88,7 @@ internal sealed class Session
     public required DateTimeOffset EndsAt { get; init; }
     public string? Address { get; init; }
 
-    /// <summary>When a password or code was last given in it.</summary>
+    /// <summary>When a password or code was last entered in this session.</summary>
     public DateTimeOffset? ProvenAt { get; set; }
 
     /// <summary>Opened by the identity service, without the password.</summary>
@@ -97,11 +97,12 @@ internal sealed class Session
     public bool PasswordDue(Account account, SignInPolicy policy, DateTimeOffset now) =>
         Kind == Sessions.Browser && !Outside && policy.PasswordDue(account, now);
 
-    /// <summary>It was opened a moment ago with the password of a slip, which is therefore not asked again for the first change.</summary>
+    /// <summary>Whether the session was opened a moment ago with the password from a slip, which is then not asked again for the first change.</summary>
     public bool CameWithSlip(Account account, DateTimeOffset now) =>
         account.MustChange && Kind == Sessions.Browser && !Outside && now < CreatedAt.AddMinutes(5);
 
-    /// <summary>An account that has a second factor opens no session without it; so it is only ever owed by one that has none.</summary>
+    /// <summary>Whether the user must still set up a second factor. An account that has one cannot open a session without it, so only accounts without one are
+    /// affected.</summary>
     public bool FactorDue(Account account, SignInPolicy policy, Caller caller) =>
         Kind == Sessions.Browser && !account.TwoFactorEnabled && caller.Together.Append(caller).Any(post => policy.WantsFactor(post.Role!.Value, post.Address));
 }

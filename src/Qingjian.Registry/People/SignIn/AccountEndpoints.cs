@@ -5,7 +5,7 @@ using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>The security administrator's desk: accounts and posts.</summary>
+/// <summary>The security administrator's endpoints for accounts and posts.</summary>
 internal static class AccountEndpoints
 {
     internal sealed record AccountView(string Id, string UserName, string Name, bool Disabled, bool Locked, IReadOnlyList<PostView> Posts)
@@ -13,28 +13,28 @@ internal static class AccountEndpoints
         /// <summary>Account in WeCom; null for none.</summary>
         public string? WeCom { get; init; }
 
-        /// <summary>It has a second factor.</summary>
+        /// <summary>Whether the account has a second factor.</summary>
         public bool HasFactor { get; init; }
 
-        /// <summary>Its subject at the identity service; null for none.</summary>
+        /// <summary>The account's subject at the identity service; null for none.</summary>
         public string? Subject { get; init; }
 
-        /// <summary>The registered person whose it is; null for none.</summary>
+        /// <summary>The registered person who owns the account; null for none.</summary>
         public string? PersonId { get; init; }
 
-        /// <summary>It holds a post that needs a registered person, and has none.</summary>
+        /// <summary>The account holds a post that needs a registered person, but is not linked to one.</summary>
         public bool Loose { get; init; }
 
-        /// <summary>It was joined to its person later, which can be taken back.</summary>
+        /// <summary>The account was linked to its person later, which can be undone.</summary>
         public bool Joined { get; init; }
 
-        /// <summary>Its owner has not yet chosen a password of his own.</summary>
+        /// <summary>The owner has not yet replaced the first password.</summary>
         public bool Unused { get; init; }
 
-        /// <summary>The last day of its owner has passed, so it opens nothing.</summary>
+        /// <summary>The owner's last day has passed, so the account cannot sign in.</summary>
         public bool Left { get; init; }
 
-        /// <summary>The posts that have not ended. It is no part of the answer.</summary>
+        /// <summary>The posts that have not ended. Not part of the response.</summary>
         internal IReadOnlyList<PostView> Held { get; init; } = [];
     }
 
@@ -49,7 +49,7 @@ internal static class AccountEndpoints
         string Division
     )
     {
-        /// <summary>The head has not approved it, so it has not been held.</summary>
+        /// <summary>The head has not approved the post, so it has never been in force.</summary>
         public bool Unapproved { get; init; }
     }
 
@@ -124,14 +124,15 @@ internal static class AccountEndpoints
         app.MapGroup("/api").MapGet("/roles", RoleMatrix.Handle).Requires(Permission.ReadSettings).WithTags("accounts").WithSummary("角色与职责对照表");
     }
 
-    // An administrator of a city sees and gives only posts within the city; accounts with any post outside are not his to change.
+    // The accounts that the caller may manage. An administrator of a city sees and gives only posts within the city, and cannot change an account with any post
+    // outside it.
     internal static IQueryable<Account> Mine(SignInDb db)
     {
         var scope = db.ScopeOfCaller;
         return db.Accounts.Where(a => !db.Posts.Any(p => p.PersonId == a.PersonId && !p.Division.StartsWith(scope)));
     }
 
-    // All registered people, and those who hold a post that needs one without being registered.
+    // The ids of all registered people, and of unregistered people who hold a post that needs a registered person.
     private static async Task<(HashSet<string> Registered, List<string> Loose)> Owners(SignInDb db, RegistryDb registry, CancellationToken ct)
     {
         var registered = await registry.People.IgnoreQueryFilters().Select(p => p.Id).ToHashSetAsync(ct);
@@ -309,7 +310,7 @@ internal static class AccountEndpoints
             ? Vocabulary.Refusal.OfField("post-third-party", "organisation", "请选择已登记的第三方机构；还没有登记的，先在“第三方机构”中登记。")
             : null;
 
-    // Whoever names a registered organisation by its name means it: a post without one cannot act for its office.
+    // Links the post to a registered organisation that the request gives only by name, because a post without one cannot act for its office.
     private static async Task<Post> PostOf(NewPost request, string person, RegistryDb registry, TimeProvider clock, CancellationToken ct) =>
         new()
         {

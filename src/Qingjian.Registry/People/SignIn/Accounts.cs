@@ -2,13 +2,13 @@ using Microsoft.AspNetCore.Identity;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>Creates accounts and gives posts, under the rule that the three administrators (三员) stay apart and hold no business post. In a
-/// small office they may, with the head's approval.</summary>
+/// <summary>Creates accounts and gives posts, under the rule that the three administrators (三员) are different people and hold no business post. A small office
+/// may combine the roles with the head's approval.</summary>
 internal sealed class Accounts(SignInDb db, UserManager<Account> users)
 {
     public static readonly Role[] Administrators = [Role.SystemAdministrator, Role.SecurityAdministrator, Role.AuditAdministrator];
 
-    /// <summary>Work in these roles is given to a registered person: an account without one does not get it.</summary>
+    /// <summary>Work in these roles is assigned to a registered person, so an account without one receives none.</summary>
     public static readonly Role[] OfPeople =
     [
         Role.BureauLeader,
@@ -44,8 +44,8 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
             : Refusal.OfField("account-input", "password", first.Code == "weak-password" ? first.Description : $"登录名或口令不符合要求（{first.Code}）。");
     }
 
-    /// <summary>Adds a post to the pending changes. One that joins an administrator's role with another is refused, or in a small office
-    /// waits for the head. So does one for somebody who bears the name of the administrator who gives it.</summary>
+    /// <summary>Adds a post to the pending changes. A post that combines an administrator's role with another is refused, or in a small office awaits the
+    /// head's approval. A post for a namesake of the administrator who gives it also awaits approval.</summary>
     public async Task<Outcome<Post>> Give(Post post, CancellationToken ct)
     {
         if (OfEnterprises.Contains(post.Role) == string.IsNullOrEmpty(post.EnterpriseId))
@@ -67,7 +67,7 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
         return post;
     }
 
-    /// <summary>Whether one of these roles is an administrator's, and there is another.</summary>
+    /// <summary>Whether the roles combine an administrator's role with any other role.</summary>
     public static bool AreJoined(IEnumerable<Role> roles) => roles.Distinct().ToList() is { Count: > 1 } all && all.Exists(Administrators.Contains);
 
     /// <summary>Why one person may not hold these roles; null when he may.</summary>
@@ -84,7 +84,7 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
             "系统、安全、审计管理员三员分立：同一人不能兼任其中两员，也不能兼任业务岗位。人手不够的，请局领导先在“管理员兼任”中允许兼任。"
         );
 
-    /// <summary>Whether the caller is a security administrator, and somebody else bears his name.</summary>
+    /// <summary>Whether the caller is a security administrator and the given person is somebody else with the same name.</summary>
     public static bool IsNamesake(Caller caller, string personId, string name) =>
         caller.Role == Role.SecurityAdministrator && !caller.Is(personId) && UserInput.NameKey(name) == UserInput.NameKey(caller.Name);
 
@@ -107,7 +107,8 @@ internal sealed class Accounts(SignInDb db, UserManager<Account> users)
             .Any(name => IsNamesake(db.Caller, person, name));
     }
 
-    /// <summary>Hands an account with its posts to somebody who has none. What it has done stays written under its former id, which it remembers.</summary>
+    /// <summary>Moves an account with its posts to a person who has no account. Its past actions stay recorded under the former person id, which the account
+    /// stores.</summary>
     public async Task Move(Account account, string personId, CancellationToken ct)
     {
         var former = account.PersonId;

@@ -49,7 +49,7 @@ internal static class ChangePassword
         return null;
     }
 
-    /// <summary>Puts a password in force and keeps the former one's hash; the caller commits.</summary>
+    /// <summary>Sets a new password and stores the hash of the former one; the caller commits.</summary>
     internal static void Set(Account account, string password, bool mustChange, SignInDb db, UserManager<Account> users)
     {
         if (account.PasswordHash is { } former)

@@ -2,7 +2,8 @@ using Qingjian.Platform.Core.Clocks;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>Once the clock is trusted again, ends the browser sessions that were opened or used while it was ahead. Their limits lie in that future.</summary>
+/// <summary>Once the clock is trusted again, ends the browser sessions that were opened or used while it was ahead, because their expiry times were calculated
+/// from the wrong time.</summary>
 internal sealed class EndFutureSessions(SignInDb db) : IClockHoldListener
 {
     public async Task Changed(bool held, CancellationToken ct)

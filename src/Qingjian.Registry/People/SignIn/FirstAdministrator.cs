@@ -3,10 +3,10 @@ using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>An empty house prints a one-time link at start; whoever opens it creates the first security administrator, who creates all others.</summary>
+/// <summary>An empty installation prints a one-time link at start; whoever opens it creates the first security administrator, who creates all others.</summary>
 internal static class FirstAdministrator
 {
-    /// <param name="SmallOffice">He holds all three administrative roles, and may ask the head for further posts.</param>
+    /// <param name="SmallOffice">The first administrator holds all three administrative roles, and may ask the head for further posts.</param>
     /// <param name="NoLoggers">The bureau receives no data from loggers.</param>
     internal sealed record Request(string Code, string Name, string UserName, string Password, bool SmallOffice = false, bool NoLoggers = false);
 
@@ -17,7 +17,7 @@ internal static class FirstAdministrator
         (Role.AuditAdministrator, "审计管理员"),
     ];
 
-    /// <summary>The code of the link when the house has no account yet; null otherwise.</summary>
+    /// <summary>The code of the link when the installation has no account yet; null otherwise.</summary>
     public static async Task<string?> Code(SignInDb db, SetupCode code, CancellationToken ct) => await db.Accounts.AnyAsync(ct) ? null : code.Value;
 
     public static void Map(IEndpointRouteBuilder app) => app.MapGroup("/api").MapPost("/setup", Handle).Open().WithTags("session").WithSummary("创建首个管理员");
@@ -41,7 +41,7 @@ internal static class FirstAdministrator
         var person = NewId.Make();
         if (!(await accounts.Create(request.UserName, request.Password, person, request.Name)).Try(out var account, out var why))
             return why;
-        // No head exists yet who could approve these posts. The link is the right of whoever runs the server.
+        // No head exists yet who could approve these posts. Having the link shows that the user runs the server, which is the authority for them.
         List<Post> posts =
         [
             .. from each in Roles.Take(request.SmallOffice ? Roles.Length : 1)

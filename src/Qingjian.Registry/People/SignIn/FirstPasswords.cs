@@ -4,22 +4,22 @@ using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>What is printed for one account. The password stands in this answer alone: only its hash is stored.</summary>
-/// <param name="Address">Where an enterprise signs in, whose computers are not those of the office: empty without a public address, and null
-/// for the bureau's own people.</param>
+/// <summary>The slip printed for one account. The password exists only in this response: only its hash is stored.</summary>
+/// <param name="Address">The sign-in address for an enterprise, whose computers are outside the office: empty without a public address, and null for the
+/// bureau's own people.</param>
 internal sealed record PasswordSlip(string AccountId, string Name, string Unit, IReadOnlyList<string> Posts, string UserName, string Password, string? Address);
 
-/// <summary>Draws first passwords, which have to be changed at the first sign-in.</summary>
+/// <summary>Generates first passwords, which have to be changed at the first sign-in.</summary>
 internal sealed class FirstPasswords(SignInDb db, UserManager<Account> users, Policies policies, PublicSite site)
 {
-    /// <summary>Of one call: each costs a core a tenth of a second, and somebody waits.</summary>
+    /// <summary>The most passwords in one call: each takes a tenth of a second of one core while the user waits.</summary>
     public const int Max = 200;
 
-    // Without what is mistaken for something else on paper: 0 O o, 1 I l, 2 Z, 5 S, 8 B.
+    // Leaves out characters that are confused on paper: 0 O o, 1 I l, 2 Z, 5 S, 8 B.
     private const string Symbols = "ACDEFGHJKLMNPQRTUVWXYabcdefghjkmnpqrtuvwxy34679";
     private const int Group = 4;
 
-    /// <summary>Puts a new one in force; the caller commits.</summary>
+    /// <summary>Generates and sets a new first password; the caller commits.</summary>
     public async Task<PasswordSlip> Draw(Account account, IReadOnlyList<Post> posts, CancellationToken ct)
     {
         ct.ThrowIfCancellationRequested();

@@ -1,13 +1,13 @@
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>Hashing a password costs a core for a tenth of a second: two at once, twenty waiting, more are turned away.</summary>
+/// <summary>Limits password hashing, which takes a tenth of a second of one core: two requests run at once, twenty wait, and more are rejected.</summary>
 internal static class HashingLine
 {
     private const int Longest = 22;
     private static readonly SemaphoreSlim Turns = new(2);
     private static int standing;
 
-    /// <summary>Waits for a turn, which ends when the answer is disposed; null when the line is full.</summary>
+    /// <summary>Waits for a slot, which is released when the result is disposed; null when the queue is full.</summary>
     public static async Task<IDisposable?> Enter(CancellationToken ct)
     {
         if (Interlocked.Increment(ref standing) > Longest)

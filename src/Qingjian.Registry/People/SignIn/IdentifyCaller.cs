@@ -4,7 +4,7 @@ using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>Sets the caller of each request from its session, token or key, nobody when there is none, and holds him to the policy.</summary>
+/// <summary>Sets the caller of each request from its session, token or key, or to nobody when there is none, and enforces the sign-in policy.</summary>
 internal static class IdentifyCaller
 {
     public static async Task Run(HttpContext http, RequestDelegate next)
@@ -45,7 +45,7 @@ internal static class IdentifyCaller
         Task<SignInPolicy> Policy() => services.GetRequiredService<Policies>().InForce(http.RequestAborted);
     }
 
-    // What a person has to do before this call is answered.
+    // Returns a refusal that says what the person must do before this call is served; null when nothing.
     private static Refusal? Owed(HttpContext http, Session session, Account account, Caller caller, SignInPolicy policy, DateTimeOffset now)
     {
         var endpoint = http.GetEndpoint()?.Metadata;
@@ -74,7 +74,7 @@ internal static class IdentifyCaller
             : null;
     }
 
-    // What a page fetches because something changed says nothing of a person being there (GB/T 22239: an idle session ends).
+    // A page's automatic refresh does not show that a person is present, so it does not count as activity (GB/T 22239: an idle session ends).
     private static bool IsAsked(HttpRequest request) =>
         !request.Headers.ContainsKey(AutomaticRefresh.Header) && request.Path != "/api/live" && !ScreenKey.Opens(request);
 }

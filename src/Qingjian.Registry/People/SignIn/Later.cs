@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>429 that says when to come again.</summary>
+/// <summary>Builds a 429 refusal with a Retry-After header.</summary>
 internal static class Later
 {
     public static Refusal Answer(HttpContext http, TimeSpan wait, Refusal why)

@@ -7,7 +7,7 @@ internal static class NetworkList
 {
     private const int Max = 100;
 
-    /// <summary>What somebody typed, with any sign between the networks.</summary>
+    /// <summary>Parses a typed list of networks with any of the usual separators between them.</summary>
     public static Outcome<string> Read(string? typed, string field)
     {
         var texts = UserInput.Narrow(typed ?? "").Split([',', ';', '、', ' ', '\n', '\r', '\t'], StringSplitOptions.RemoveEmptyEntries).Distinct().ToList();

@@ -3,7 +3,7 @@ using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>登录. One answer for wrong name, wrong password, locked and disabled.</summary>
+/// <summary>登录. A wrong name, a wrong password, a locked account and a disabled account all get the same response.</summary>
 internal static class OpenSession
 {
     /// <param name="Code">A code of the authenticator or a recovery code. An account with a second factor is answered <c>code-wanted</c> without it.</param>
@@ -20,7 +20,7 @@ internal static class OpenSession
         CancellationToken ct
     )
     {
-        // Before the line, in which those who guess would else take the places of the others.
+        // Checked before the hashing queue, where password guessers would otherwise take the places of real users.
         if (await door.TurnAway(request.Name, http) is { } away)
             return away;
         using var turn = await HashingLine.Enter(ct);
@@ -36,7 +36,7 @@ internal static class OpenSession
             )
         )
             return why.WithStatus(StatusCodes.Status401Unauthorized);
-        // Only now can a password that was chosen under a laxer policy be judged. It still lets him in, to change it.
+        // A password chosen under a laxer policy can be checked only at sign-in. It still admits the user, who must then change it.
         if (PasswordRules.Weakness(await policies.InForce(ct), request.Password) is not null)
             admitted.Account.MustChange = true;
         return await sessions.Open(admitted, outside: false, http, ct);

@@ -3,7 +3,7 @@ using Qingjian.Registry.People.SignIn.Guessing;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>What the security administrator does for somebody who cannot get in, never for himself.</summary>
+/// <summary>Lets the security administrator restore access for another user who cannot sign in, never for the administrator's own account.</summary>
 internal static class RestoreAccess
 {
     internal sealed record Request([FormField("理由", Hint = "请先当面或电话核实是本人，并写明怎样核实的")] string Reason);
@@ -33,7 +33,8 @@ internal static class RestoreAccess
         return null;
     }
 
-    /// <summary>For the only security administrator, whom nobody can help on a page. It is the right of whoever runs the server.</summary>
+    /// <summary>Resets the second factor of the only security administrator, whom nobody can help in the console. Only the operator of the server can do
+    /// this.</summary>
     public static async Task<Refusal?> ResetFactorOnServer(string userName, IServiceProvider scope, CancellationToken ct)
     {
         var db = scope.GetRequiredService<SignInDb>();
@@ -51,7 +52,7 @@ internal static class RestoreAccess
     {
         var id = account.Id;
         await factors.Remove(account, ct);
-        // Whoever got in may have bound an identity of his own.
+        // An intruder may have bound an outside identity to the account.
         db.Bindings.RemoveRange(await db.Bindings.Where(binding => binding.UserId == id).ToListAsync(ct));
         db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == id).ToListAsync(ct));
     }

@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>角色权限: the table that the guards ask, in words, and who holds each role today.</summary>
+/// <summary>角色权限: the table of permissions that the guards use, in words, and who holds each role today.</summary>
 internal static class RoleMatrix
 {
     // Enterprises have thousands of accounts; the list of accounts has them all.
@@ -8,8 +8,8 @@ internal static class RoleMatrix
 
     internal sealed record View(IReadOnlyList<Column> Roles, IReadOnlyList<Line> Duties);
 
-    /// <param name="Posts">Held today in the caller's area by accounts that are not disabled; null for a caller who may not know.</param>
-    /// <param name="Holders">The first of them.</param>
+    /// <param name="Posts">Number of posts held today in the caller's area by enabled accounts; null for a caller who may not see this.</param>
+    /// <param name="Holders">The first holders of these posts.</param>
     internal sealed record Column(Role Role, int? Posts, IReadOnlyList<Holder> Holders);
 
     internal sealed record Holder(string Name, string Title, string Organisation, string DivisionName, DateOnly? Until);

@@ -2,7 +2,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>更换数据密钥: for the security administrator with the widest area, because one key serves the whole house.</summary>
+/// <summary>更换数据密钥: for the security administrator with the widest area, because one key serves the whole installation.</summary>
 internal static class RotateDataKey
 {
     /// <param name="After">Number of the newest key.</param>

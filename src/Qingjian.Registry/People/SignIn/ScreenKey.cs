@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>挂屏: a second key of a browser, which outlasts its session and opens nothing but the reading of the command screen.</summary>
+/// <summary>挂屏: a second key of a browser, which outlasts its session and allows only reading the command screen.</summary>
 internal static class ScreenKey
 {
     public const string Kind = "screen",
@@ -17,8 +17,8 @@ internal static class ScreenKey
 
     /// <param name="Title">The bureau of the area.</param>
     /// <param name="Region">Its division code.</param>
-    /// <param name="Parts">Its counties, or cities; none for a county.</param>
-    /// <param name="Now">The house's clock.</param>
+    /// <param name="Parts">The counties or cities of the area; none for a county.</param>
+    /// <param name="Now">The server's time.</param>
     /// <param name="HungUntil">When the key of this browser ends; null without one.</param>
     internal sealed record Scene(string Title, string Region, IReadOnlyList<Part> Parts, DateTimeOffset Now, DateTimeOffset? HungUntil);
 
@@ -32,7 +32,7 @@ internal static class ScreenKey
 
     public static bool Opens(HttpRequest request) => HttpMethods.IsGet(request.Method) && request.Path.StartsWithSegments(Address);
 
-    /// <summary>The wall that a request comes from. It has the area of the post and is nobody's person, so no sealed case shows on it.</summary>
+    /// <summary>The caller for a request from a wall screen. It has the area of the post but no person's id, so no sealed case is shown.</summary>
     public static async Task<Caller?> CallerOf(HttpContext http, Sessions sessions, string? address) =>
         await Find(http, sessions) is var (_, account, posts) ? Sessions.CallerOf(account, posts, address) with { PersonId = Kind } : null;
 

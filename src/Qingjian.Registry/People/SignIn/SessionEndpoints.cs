@@ -10,15 +10,15 @@ internal static class SessionEndpoints
     private const int LongestTokenDays = 365;
 
     /// <param name="PostId">A post of the person.</param>
-    /// <param name="Together">A post for an enterprise: look at all of them at once.</param>
+    /// <param name="Together">For a post at an enterprise: show all the person's enterprises at once.</param>
     internal sealed record SwitchPost(string PostId, bool Together = false);
 
-    /// <param name="Todo">Lines in its 待办.</param>
+    /// <param name="Todo">Number of items in the post's 待办.</param>
     internal sealed record WaitingPost(string PostId, int Todo);
 
     internal sealed record NewToken(string Name, int Days);
 
-    /// <param name="Current">The caller asks by it.</param>
+    /// <param name="Current">Whether this request was made with this session or token.</param>
     internal sealed record TokenView(
         string Id,
         string Name,
@@ -54,7 +54,7 @@ internal static class SessionEndpoints
         var account = await sessions.Owner(ct);
         var posts = await db.PostsOf(account, ct);
         var view = await sessions.View(account, posts, ct);
-        // One's own posts name their enterprises, also those that the post in force does not see.
+        // The user's own posts show their enterprises' names, even those that the current post cannot see.
         var firms = posts.Select(p => p.EnterpriseId).OfType<string>().ToList();
         var names = await registry.Enterprises.IgnoreQueryFilters().Where(e => firms.Contains(e.Id)).ToDictionaryAsync(e => e.Id, e => e.Name, ct);
         return view with
@@ -63,7 +63,8 @@ internal static class SessionEndpoints
             };
     }
 
-    // Posts for enterprises are looked at together instead, and what waits in a joined post is in his inbox.
+    // Counts the to-do items of the user's other posts. Posts for enterprises are left out because they are viewed together, and joined posts because their
+    // items are already in the inbox.
     private static async Task<Ok<List<WaitingPost>>> Waiting(SignInDb db, Sessions sessions, IServiceScopeFactory scopes, CancellationToken ct)
     {
         var account = await sessions.Owner(ct);

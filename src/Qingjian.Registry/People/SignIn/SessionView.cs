@@ -1,7 +1,7 @@
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>Who is signed in, in which post, with which duties.</summary>
-/// <param name="PasswordDue">Until the password is changed nothing else is answered.</param>
+/// <summary>Who is signed in, in which post, with which permissions.</summary>
+/// <param name="PasswordDue">The password must be changed before any other request is served.</param>
 [StableSchema("Session")]
 internal sealed record SessionView(
     string Name,
@@ -12,22 +12,22 @@ internal sealed record SessionView(
     bool PasswordDue
 )
 {
-    /// <summary>All enterprises for which the person holds a post are looked at together.</summary>
+    /// <summary>Whether the session shows all enterprises for which the person holds a post together.</summary>
     [PagesOnly]
     public bool Together { get; init; }
 
-    /// <summary>Ids of his other posts whose work he sees and does without switching. Their duties are among <see cref="Duties"/>.</summary>
+    /// <summary>Ids of the user's other posts whose work he sees and does without switching. Their permissions are among <see cref="Duties"/>.</summary>
     [PagesOnly]
     public IReadOnlyList<string> Joined { get; init; } = [];
 
-    /// <summary>Until a second factor is set up nothing else is answered.</summary>
+    /// <summary>A second factor must be set up before any other request is served.</summary>
     public bool FactorDue { get; init; }
 
-    /// <summary>He has just signed in with a first password, and changes it without giving it again.</summary>
+    /// <summary>The user has just signed in with a first password, and may change it without entering it again.</summary>
     [PagesOnly]
     public bool CameWithSlip { get; init; }
 
-    /// <summary>What the policy asks of his next password, as a sentence.</summary>
+    /// <summary>The policy's requirements for the user's next password, as a sentence.</summary>
     [PagesOnly]
     public string PasswordRule { get; init; } = "";
 

@@ -4,7 +4,7 @@ using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>Reference tokens: 256 random bits, kept hashed. A browser session ends as the policy says, a personal token on its day.</summary>
+/// <summary>Reference tokens: 256 random bits, stored hashed. A browser session ends as the policy says, a personal token on its expiry day.</summary>
 internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policies, CallerContext caller, IOptions<AccessOptions> options, StandbyWatch database)
 {
     public const string Cookie = "qj_session";
@@ -18,10 +18,10 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
         set => (field, HashInUse) = (value, value.Hash);
     }
 
-    /// <summary>Its hash; null where the request has none.</summary>
+    /// <summary>The hash of the session in use; null where the request has none.</summary>
     public string? HashInUse { get; private set; }
 
-    /// <summary>Its account, to be changed.</summary>
+    /// <summary>Loads the account of the session in use, tracked for changes.</summary>
     public Task<Account> Owner(CancellationToken ct)
     {
         var id = InUse.AccountId;
@@ -44,12 +44,12 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
     /// <summary>Whether the person whom <see cref="Find"/> found last was ever given a further post.</summary>
     private bool mayHoldSeveral;
 
-    /// <summary>Who the secret stands for now, in which post or in which posts together; null when it is unknown, ended, idle too long,
-    /// disabled, or its post has ended.</summary>
-    /// <param name="secret">As the request carries it.</param>
-    /// <param name="asked">Whether a person asks, which keeps the session from ending.</param>
+    /// <summary>Finds the session, account and post or posts that a secret stands for now; null when the secret is unknown, the session has ended or been idle
+    /// too long, the account is disabled, or the post has ended.</summary>
+    /// <param name="secret">The secret as sent in the request.</param>
+    /// <param name="asked">Whether a person made the request, which keeps the session alive.</param>
     /// <param name="ct">Cancels.</param>
-    /// <param name="ofScreen">The secret is a <see cref="ScreenKey"/>; such a one is found in no other way.</param>
+    /// <param name="ofScreen">Whether the secret is a <see cref="ScreenKey"/>, which is found only with this flag.</param>
     public async Task<(Session Session, Account Account, IReadOnlyList<Post> Posts)?> Find(
         string secret,
         bool asked,
@@ -77,7 +77,7 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
         ).FirstOrDefaultAsync(ct);
         if (found is null || found.account.Disabled || found.session.EndsAt <= now || (found.session.Kind == ScreenKey.Kind) != ofScreen)
             return null;
-        // Every request comes through here, so the longer question is asked only about those who have a last day.
+        // Every request passes here, so the more expensive query runs only for people who have a last day.
         if (found.Leaves && !await db.HeldOn(BeijingTime.DayOf(now)).AnyAsync(post => post.Id == found.post.Id, ct))
             return null;
         if (found.session.Kind == Browser && (await policies.InForce(ct)).HasEnded(found.session, found.post.Role, now))
@@ -89,8 +89,8 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
         return (found.session, found.account, found.session.Together ? await PostsOf(found.account.PersonId, ct) : [found.post]);
     }
 
-    /// <summary>The caller of the session in use with his other posts of the same area. A token stays in its post, and so does a post that the policy
-    /// would not let him switch to.</summary>
+    /// <summary>Adds the user's other posts of the same area to the caller of the session in use. A token stays in its own post, and a post that the policy
+    /// would not let the user switch to is not added.</summary>
     public async Task<Caller> WithJoinedPosts(Caller me, Account account, CancellationToken ct)
     {
         if (!mayHoldSeveral || InUse.Kind != Browser || !JoinedPost.Joins(me.Role!.Value))
@@ -115,11 +115,11 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
         }
         catch (Exception fault) when (fault.IsDiskFull() || fault.IsStoreAway())
         {
-            // A house that cannot write is still read. The session only ends sooner.
+            // An installation that cannot write can still be read. The session only ends sooner.
         }
     }
 
-    /// <summary>Opens a session in the first post of somebody who has proved himself, and gives the browser its cookie.</summary>
+    /// <summary>Opens a session in the first post of an authenticated user, and sets the browser's cookie.</summary>
     public async Task<SessionView> Open(CredentialChecker.Admitted admitted, bool outside, HttpContext http, CancellationToken ct)
     {
         var (account, posts, by) = admitted;
@@ -135,13 +135,13 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
             Name = agent[..Math.Min(agent.Length, 200)],
             CreatedAt = now,
             SeenAt = now,
-            // The identity service may have let him through without asking anything.
+            // The identity service may have signed the user in without asking for any credential.
             ProvenAt = outside && !account.TwoFactorEnabled ? null : now,
             EndsAt = now.AddHours(policy.SessionHours),
             Address = caller.Current.Address,
             Outside = outside,
         };
-        // The oldest give way. The accounts of a demo city belong to everybody who looks at it.
+        // The oldest sessions over the limit are ended, except in a demo city, whose accounts are shared by all visitors.
         var others = db.Sessions.Where(s => s.AccountId == account.Id && s.Kind == Browser).OrderByDescending(s => s.CreatedAt);
         if (!options.Value.Demo)
             db.Sessions.RemoveRange(await others.Skip(policy.MostSessions - 1).ToListAsync(ct));
@@ -189,11 +189,11 @@ internal sealed class Sessions(SignInDb db, TimeProvider clock, Policies policie
     public async Task<IReadOnlyList<Post>> PostsOf(string personId, CancellationToken ct) =>
         await db.HeldOn(db.Today).Where(p => p.PersonId == personId && p.EnterpriseId != null).OrderBy(p => p.Title).ToListAsync(ct);
 
-    /// <summary>The caller that an account in some posts is.</summary>
+    /// <summary>Builds the caller for an account acting in one or more posts.</summary>
     public static Caller CallerOf(Account account, IReadOnlyList<Post> posts, string? address) =>
         posts is [var one] ? CallerOf(account, one, address) : Caller.Of([.. posts.Select(post => CallerOf(account, post, address))]);
 
-    /// <summary>The caller that an account in a post is.</summary>
+    /// <summary>Builds the caller for an account acting in one post.</summary>
     public static Caller CallerOf(Account account, Post post, string? address) =>
         new(
             account.PersonId,

@@ -47,7 +47,7 @@ internal sealed class SignInDb(DbContextOptions<SignInDb> options, CallerContext
             && !left.Any(person => person.Id == other.PersonId)
             && Accounts.Any(account => account.PersonId == other.PersonId && !account.Disabled)
         );
-        // A code without its closing noughts stands for DivisionScope.Prefix, which a query cannot call.
+        // Trimming the trailing zeros replaces DivisionScope.Prefix, which a query cannot call.
         return running.Where(post =>
             !left.Any(person => person.Id == post.PersonId)
             || (post.Role == Role.SecurityAdministrator && !successors.Any(other => post.Division.StartsWith(other.Division.TrimEnd('0'))))

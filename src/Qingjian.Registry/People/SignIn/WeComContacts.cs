@@ -2,7 +2,8 @@ using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Registry.People.SignIn;
 
-/// <summary>企业微信账号 of people: they enter it themselves, or the desk of accounts does. Those who hold a post for an enterprise are written to there.</summary>
+/// <summary>企业微信账号 of people: they enter it themselves, or the administrator of accounts does. People who hold a post for an enterprise get their messages
+/// there.</summary>
 internal sealed class WeComContacts(SignInDb db) : IEnterpriseContacts
 {
     internal sealed record Request(

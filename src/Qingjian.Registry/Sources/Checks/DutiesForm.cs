@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.Sources.Checks;
 
-/// <summary>What an outlet measures and is held to, entered as one.</summary>
+/// <summary>The factors that an outlet measures and the standards and limits that it must meet, entered in one form.</summary>
 /// <param name="Factors">Factors in order.</param>
 /// <param name="Standards">Emission standards with their days.</param>
 /// <param name="Limits">Limits of this outlet alone with their days.</param>
@@ -113,7 +113,7 @@ internal sealed class DutiesCheck(ISourceRules rules, FactorWords words)
 
     private static string Age(UnitAge units) => units == UnitAge.New ? "新建" : "现有";
 
-    // The classes that hold the typed words, where some do; else all that the outlet can have.
+    // The message for an unknown category. It lists the categories that contain the typed words if there are several, otherwise all that the outlet can have.
     private static string NoSuchClass(AppliedStandard standard, List<KnownStandard> known, Medium medium)
     {
         var (number, typed) = (known[0].StandardNo, standard.Category);

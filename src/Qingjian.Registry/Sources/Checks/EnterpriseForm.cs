@@ -20,7 +20,7 @@ namespace Qingjian.Registry.Sources.Checks;
 /// <param name="Datum">Datum of the coordinate.</param>
 /// <param name="CoordinateConfirmed">The place was confirmed although it lies outside the division's border.</param>
 /// <param name="Tags">E.g. 重点排污单位.</param>
-/// <param name="State">Whether it works.</param>
+/// <param name="State">Whether the enterprise is operating.</param>
 /// <param name="Note">Free text.</param>
 /// <param name="Version">The version shown; 0 for a new one.</param>
 /// <param name="Kind">Kind of source; null leaves the stored one, and is an enterprise for a new one.</param>
@@ -54,14 +54,14 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
 {
     private static readonly FormFieldAttribute Tag = new("标签") { MaxLength = 20, Optional = true };
 
-    /// <summary>The form with codes normalised and the coordinate in CGCS2000. Uniqueness is the store's to check.</summary>
+    /// <summary>The form with codes normalised and the coordinate in CGCS2000. Uniqueness is checked when the enterprise is stored.</summary>
     /// <param name="form">What was entered.</param>
     /// <param name="callerScope">Leading digits of the caller's area.</param>
     /// <param name="faults">Takes the faults.</param>
     /// <param name="notes">Takes the remarks on what is accepted.</param>
-    /// <param name="fromList">Yearly lists know the city and the broad class of industry only; both are taken with a note, as are a missing
-    /// code and a permit that does not begin with one.</param>
-    /// <param name="stored">The file that is changed: what a list brought into it may stay.</param>
+    /// <param name="fromList">Yearly lists give only the city and the broad class of industry; both are accepted with a note, as are a missing code and a
+    /// permit that does not begin with one.</param>
+    /// <param name="stored">The file being changed; incomplete values that it got from an imported list may stay.</param>
     public EnterpriseForm Check(
         EnterpriseForm form,
         string callerScope,
@@ -76,7 +76,7 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
             faults.Add("kind", "请从列表中选择源的种类。");
             kind = law.Now.Sources[0];
         }
-        // Only whoever must have a code says that it has none.
+        // Only kinds of source that must have a credit code need to declare that they have none.
         form = FormFields.ReadRequest(form, faults) with { NoCreditCode = form.NoCreditCode || !kind.HasCreditCode };
         var mayWait = fromList || stored is { CreditCodeUnknown: true };
         var division = places.Division(faults, notes, form.Division, callerScope, fromList || form.Division == stored?.Division);
@@ -89,7 +89,7 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
             faults.HasField("division") ? "" : division,
             form.CoordinateConfirmed
         );
-        // A list may leave the industry open, and a file that came so may be changed without it.
+        // An imported list may omit the industry, and a file imported without one may be edited without adding it.
         var wanted = kind.HasIndustry && !fromList && !(stored is { Industry: "" } && stored.Kind == kind.Code);
         var industry = wanted || !string.IsNullOrWhiteSpace(form.Industry) ? ReadIndustry(form.Industry, faults, notes) : "";
         var known = faults.HasField("industry") ? null : divisions.Industries.Find(industry);
@@ -157,7 +157,7 @@ internal sealed partial class EnterpriseCheck(Divisions divisions, PlaceCheck pl
         var code = LeadingCode().Match(text) is { Success: true } found
             ? found.Groups["digits"].Value
             : (divisions.Industries.Named(text) is [var named, ..] ? named.Code : text);
-        // A spreadsheet makes 313 of 0313.
+        // A spreadsheet turns 0313 into 313.
         var shorn = text.Length == 3 && text == code ? divisions.Industries.Find($"0{code}") : null;
         if (shorn is not null && divisions.Industries.Find(code) is null)
             code = shorn.Code;

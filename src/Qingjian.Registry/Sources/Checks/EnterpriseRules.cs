@@ -4,8 +4,8 @@ namespace Qingjian.Registry.Sources.Checks;
 internal static class EnterpriseRules
 {
     /// <param name="Industry">Name and level of its class in GB/T 4754-2017; null where it has none.</param>
-    /// <param name="CodeMayWait">A list brought it without a credit code.</param>
-    /// <param name="ClassWillDo">A list brought it with the broad class of industry.</param>
+    /// <param name="CodeMayWait">The credit code may be missing, because the source came from an imported list.</param>
+    /// <param name="ClassWillDo">A broad class of industry is accepted, because the source came from an imported list.</param>
     internal sealed record Entry(EnterpriseForm Form, (string Name, string Level)? Industry, bool CodeMayWait, bool ClassWillDo);
 
     public static readonly Rule<Entry>[] All =

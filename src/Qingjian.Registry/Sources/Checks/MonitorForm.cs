@@ -10,7 +10,7 @@ namespace Qingjian.Registry.Sources.Checks;
 /// <param name="Medium">Water or air.</param>
 /// <param name="SystemType">ST of its packets: two digits or letters, or three digits, known to the tables or not.</param>
 /// <param name="CrcMode">Which CRC is accepted.</param>
-/// <param name="AcceptWrongLength">A wrong length field under a right CRC is answered.</param>
+/// <param name="AcceptWrongLength">A packet with a wrong length field but a correct CRC is answered.</param>
 /// <param name="AcceptWrongPassword">A wrong PW is accepted with a finding.</param>
 /// <param name="RtdInterval">Seconds between realtime packets.</param>
 /// <param name="MinInterval">Minutes between minute packets.</param>
@@ -22,7 +22,7 @@ namespace Qingjian.Registry.Sources.Checks;
 /// <param name="Version">The version shown; 0 for a new one.</param>
 /// <param name="Key">SM4 key of HJ 212-2025: 32 hexadecimal digits or 16 letters and digits; null leaves the stored one as it is, empty
 /// takes it away.</param>
-/// <param name="LastDay">Of a logger that is no longer active: its latest bindings end on this day. Null leaves them as they are.</param>
+/// <param name="LastDay">For a logger that is no longer active, the day on which its latest bindings end. Null leaves them as they are.</param>
 internal sealed record MonitorForm(
     string Mn,
     [FormField("设备名称", MaxLength = 100)] string Name,
@@ -50,7 +50,7 @@ internal static partial class MonitorCheck
 {
     public static MonitorForm Check(MonitorForm form, bool isNew, List<Refusal> faults, List<FormNote> notes)
     {
-        // Hyphens are how people group the 24 digits, but a part of the MN of some older loggers.
+        // People use hyphens to group the 24 digits, but in some older loggers hyphens are part of the MN.
         var mn = CodeText.Normalise(form.Mn, out var changed);
         if (!Mn2017().IsMatch(mn))
             mn = CodeText.Normalise(form.Mn, out changed, keepHyphens: true);
@@ -63,7 +63,7 @@ internal static partial class MonitorCheck
         if (changed && mn.Length > 0)
             notes.Add(new("mn", $"已将录入的“{form.Mn}”规范为“{mn}”。"));
 
-        // The reader of packets takes blanks around a field away too.
+        // The packet parser also trims blanks around a field.
         var password = form.Password?.Trim() is { Length: > 0 } typed ? typed : form.Password;
         if (password is not null || isNew)
         {

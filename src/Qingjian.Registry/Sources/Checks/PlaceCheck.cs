@@ -6,7 +6,7 @@ namespace Qingjian.Registry.Sources.Checks;
 /// <summary>Checks divisions and coordinates.</summary>
 internal sealed class PlaceCheck(Divisions divisions, Borders borders)
 {
-    /// <summary>A division of the table, by code or name, of county level or below, within the caller's area.</summary>
+    /// <summary>Checks that a typed code or name is a known division of county level or below within the caller's area, and returns its code.</summary>
     /// <param name="faults">Takes the faults under <c>division</c>.</param>
     /// <param name="notes">Takes the remarks on what is accepted.</param>
     /// <param name="typed">611002, 611002000000, 611002 商州区, 商洛市商州区.</param>
@@ -33,7 +33,7 @@ internal sealed class PlaceCheck(Divisions divisions, Borders borders)
             ? $"“{typed}”{read.Why}请写明是{string.Join('、', read.Fitting.Select(one => divisions.NameOf(one.Code)))}中的哪一个。"
             : read.Why!;
 
-    /// <summary>Converts a coordinate to CGCS2000 and looks where it lies. Null when none is given or it is wrong.</summary>
+    /// <summary>Converts a coordinate to CGCS2000 and checks it against the division's border. Null when none is given or it is invalid.</summary>
     /// <param name="faults">Takes the faults under <c>longitude</c>.</param>
     /// <param name="notes">Takes the remarks on what is accepted.</param>
     /// <param name="longitude">Degrees in <paramref name="datum"/>.</param>

@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Agencies.ModelUnits;
 
-/// <summary>申报, for the organisation of one's post, with its own score.</summary>
+/// <summary>申报: applies for the organisation of the caller's post, with its self-assessment.</summary>
 internal static class ApplyAsModelUnit
 {
     internal sealed record Request([FormField<ModelUnitReview>] string Statement, IReadOnlyList<ModelUnitMark> Marks);
@@ -60,7 +60,7 @@ internal static class ApplyAsModelUnit
         }
         catch (DbUpdateException)
         {
-            // Sent twice at once: the store lets one stand.
+            // If the application is sent twice at once, the database accepts only one.
             await db.DiscardChanges();
             if ((await Applicant(db, personnel, ct)).Try(out _, out why))
                 throw;

@@ -12,7 +12,7 @@ internal sealed class ModelUnitLaw(IOptions<StorageOptions> storage)
 
 internal sealed record ModelUnitSheet(int PassPoints, IReadOnlyList<ModelUnitItem> Items);
 
-/// <summary>What the house can count for an item.</summary>
+/// <summary>What the program can count for an item.</summary>
 internal enum UnitGauge
 {
     Posts,
@@ -25,8 +25,8 @@ internal enum UnitGauge
 }
 
 /// <param name="How">What the points are given for.</param>
-/// <param name="Key">With no points for it nobody is accepted.</param>
-/// <param name="Percent">What its gauge has to reach for full points.</param>
+/// <param name="Key">A key item: an agency with no points for it cannot be accepted.</param>
+/// <param name="Percent">The percentage that the item's gauge has to reach for full points.</param>
 internal sealed record ModelUnitItem(
     string Code,
     string Group,
@@ -38,6 +38,6 @@ internal sealed record ModelUnitItem(
     int? Percent = null
 )
 {
-    /// <summary>Points in the ratio of what is reached to what is asked, rounded down.</summary>
+    /// <summary>Points in the ratio of the achieved percentage to the required one, rounded down.</summary>
     public int? Suggest(int part, int whole) => Percent is > 0 && whole > 0 ? (int)Math.Min(Worth, 100L * Worth * part / ((long)whole * Percent.Value)) : null;
 }

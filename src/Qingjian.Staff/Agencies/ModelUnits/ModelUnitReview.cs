@@ -21,7 +21,7 @@ internal enum ModelUnitState
     Withdrawn,
 }
 
-/// <summary>An agency's bid to be a 示范单位, and the title that may come of it. It is one on the days from <see cref="AcceptedOn"/> to the day before
+/// <summary>An agency's application to be a 示范单位, and the title that may result. The agency holds the title from <see cref="AcceptedOn"/> to the day before
 /// <see cref="WithdrawnOn"/>.</summary>
 internal sealed class ModelUnitReview : IStateful<ModelUnitState>
 {
@@ -39,7 +39,7 @@ internal sealed class ModelUnitReview : IStateful<ModelUnitState>
     [FormField("建设情况", MaxLength = 2000)]
     public required string Statement { get; init; }
 
-    /// <summary>The sheet as it was on the day of the application, with what was made of each item.</summary>
+    /// <summary>The sheet as it was on the day of the application, with the scores of each item.</summary>
     public required IReadOnlyList<ModelUnitLine> Lines { get; set; }
     public int PassPoints { get; init; }
     public int OwnPoints { get; init; }
@@ -50,13 +50,13 @@ internal sealed class ModelUnitReview : IStateful<ModelUnitState>
     public DateOnly? AcceptedOn { get; set; }
     public DateOnly? WithdrawnOn { get; set; }
 
-    /// <summary>Why the caller may not judge it, or null.</summary>
+    /// <summary>Why the caller may not judge this application, or null.</summary>
     public Refusal? Partial(Caller caller) =>
         ReviewedIn.StartsWith(caller.Division, StringComparison.Ordinal) && caller.OrganisationId != OrganisationId && !caller.Is(ApplicantId)
             ? null
             : Refusal.OfCaller("model-unit-own", "示范单位由上一级机关评审和认定，申报单位的人员不能办理。");
 
-    /// <summary>Why its score does not make it a model unit, or null.</summary>
+    /// <summary>Why the score is not enough for a model unit, or null.</summary>
     public Refusal? Shortfall() =>
         Lines.FirstOrDefault(line => line is { Item.Key: true, Points: 0 }) is { } failed
             ? Refusal.Of("model-unit-key", $"关键项“{failed.Item.Name}”没有得分，不能认定。")
@@ -90,9 +90,9 @@ internal sealed class ModelUnitReview : IStateful<ModelUnitState>
         };
 }
 
-/// <param name="Own">The agency's own score, with what it rests on.</param>
-/// <param name="Points">The reviewer's; null until then.</param>
-/// <param name="Seen">What the house counted when he gave them.</param>
+/// <param name="Own">The agency's own score; its note gives the grounds.</param>
+/// <param name="Points">The reviewer's score; null until the review.</param>
+/// <param name="Seen">What the program had counted when the reviewer gave the points.</param>
 internal sealed record ModelUnitLine(ModelUnitItem Item, int Own, string OwnNote, int? Points = null, string? Note = null, string? Seen = null);
 
 /// <summary>Points for one item, as they are sent.</summary>
@@ -100,7 +100,7 @@ internal sealed record ModelUnitMark(string Code, int Points, string? Note = nul
 {
     private const int LongestNote = 300;
 
-    /// <summary>One mark for each item, in their order; what is wrong stands beside the code of its item.</summary>
+    /// <summary>Validates that there is one mark for each item and returns them in item order; a refusal names the item's code as its field.</summary>
     public static Outcome<List<ModelUnitMark>> For(IReadOnlyList<ModelUnitItem> items, IReadOnlyList<ModelUnitMark> marks, bool explained)
     {
         List<ModelUnitMark> taken = [];

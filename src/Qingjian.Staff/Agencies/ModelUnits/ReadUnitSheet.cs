@@ -1,10 +1,10 @@
 namespace Qingjian.Staff.Agencies.ModelUnits;
 
-/// <summary>The score sheet with today's figures beside its items: empty for who applies, or that of a review.</summary>
+/// <summary>The score sheet with today's figures beside its items: empty for an applicant, or filled for a review.</summary>
 internal static class ReadUnitSheet
 {
     /// <param name="Source">Where the sheet comes from.</param>
-    /// <param name="Digest">Of its law file.</param>
+    /// <param name="Digest">The digest of the sheet's law file.</param>
     internal sealed record Sheet(string OrganisationName, string Source, string Digest, int PassPoints, IReadOnlyList<Line> Lines);
 
     internal sealed record Line(ModelUnitItem Item, GaugeReading? Reading, int? Own, string? OwnNote, int? Points, string? Note, string? Seen);

@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Agencies.ModelUnits;
 
-/// <summary>评审, item by item. The figures of the day are kept with the points, since they move on.</summary>
+/// <summary>评审, item by item. The day's figures are stored with the points, because they change later.</summary>
 internal sealed class ScoreModelUnit(UnitGauges gauges) : EntityAction<ModelUnitReview, ScoreModelUnit.Request>
 {
     internal sealed record Request(long Version, IReadOnlyList<ModelUnitMark> Marks) : IRequest;
@@ -12,7 +12,7 @@ internal sealed class ScoreModelUnit(UnitGauges gauges) : EntityAction<ModelUnit
         if (!ModelUnitMark.For([.. entity.Lines.Select(line => line.Item)], request.Marks, explained: true).Try(out var marks, out var why))
             return why;
         var read = await gauges.Of(entity.OrganisationId, work.Cancellation);
-        // The form offers the figure as the reason for points taken off; it is none for more points than it suggests.
+        // The form prefills the figure as the reason for deducted points; it cannot justify more points than it suggests.
         foreach (var (line, mark) in entity.Lines.Zip(marks))
             if (read(line.Item) is { } reading && mark.Points > reading.Suggested && (mark.Note is "" || mark.Note == reading.Words))
                 return Refusal.OfField("model-unit-note", mark.Code, $"“{line.Item.Name}”的得分高于按数据算出的建议分，请写明理由。");

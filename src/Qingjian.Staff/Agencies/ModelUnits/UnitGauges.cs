@@ -4,12 +4,12 @@ using Qingjian.Staff.Qualifying;
 
 namespace Qingjian.Staff.Agencies.ModelUnits;
 
-/// <summary>What the house counts for an item today.</summary>
-/// <param name="Percent">Rounded down; null where there is nothing to count from, and so is <paramref name="Suggested"/>.</param>
-/// <param name="Path">The rows behind it.</param>
+/// <summary>What the program counts for an item today.</summary>
+/// <param name="Percent">Rounded down; null where there is nothing to count from, in which case <paramref name="Suggested"/> is null too.</param>
+/// <param name="Path">Console address of the rows behind the figure.</param>
 internal sealed record GaugeReading(int? Percent, int? Suggested, string Words, string Path);
 
-/// <summary>Counts an agency from its posts, files and equipment: a county's with all below it, any other by itself.</summary>
+/// <summary>Counts an agency's figures from its posts, files and equipment: a county agency with all units below it, any other by itself.</summary>
 internal sealed class UnitGauges(StaffDb db, IPersonnel personnel, ListStaff staff, CountGaps gaps)
 {
     public async Task<Func<ModelUnitItem, GaugeReading?>> Of(string organisationId, CancellationToken ct)
@@ -78,7 +78,7 @@ internal sealed class UnitGauges(StaffDb db, IPersonnel personnel, ListStaff sta
                 ),
             };
 
-        // Of whom nothing is on record counts as not meeting it; of nobody, there is no figure.
+        // A person with nothing on record counts as not meeting the condition; if nobody has a record, there is no figure.
         Counted Known(List<ListStaff.Row> rows, Func<ListStaff.Row, object?> fact, Predicate<ListStaff.Row> meets, string what, string how)
         {
             var unknown = rows.Count(row => fact(row) is null);
@@ -100,7 +100,7 @@ internal sealed class UnitGauges(StaffDb db, IPersonnel personnel, ListStaff sta
             ? new(null, null, counted.Otherwise, counted.Path)
             : new(100 * counted.Part / counted.Whole, item.Suggest(counted.Part, counted.Whole), counted.Words(counted.Part, counted.Whole), counted.Path);
 
-    /// <param name="Words">Says part and whole.</param>
-    /// <param name="Otherwise">Said where the whole is nought.</param>
+    /// <param name="Words">Formats the part and the whole as text.</param>
+    /// <param name="Otherwise">The text shown when the whole is zero.</param>
     private sealed record Counted(int Part, int Whole, Func<int, int, string> Words, string Otherwise, string Path);
 }

@@ -18,7 +18,7 @@ internal static class ApplyForExemption
         {
             Id = NewId.Make(),
             Division = caller.DivisionCode,
-            // A city reviews for its counties, so they count together.
+            // A city reviews for its counties, so they share one number series.
             Number = $"免责〔{year}〕{await db.NextNumber("exemption", caller.DivisionCode[..4], year, ct)}号",
             PersonId = caller.PersonId,
             PersonName = caller.Name,

@@ -33,8 +33,8 @@ internal enum ExemptionResult
     Deny,
 }
 
-/// <summary>尽职免责: an officer who is called to account asks for a finding that he did his duty. Trail and evidence log are read by more people than the
-/// matter, so its words stand in the row alone.</summary>
+/// <summary>尽职免责: an officer who is called to account asks for a finding that he did his duty. The audit log and the evidence log are read by more people than
+/// the matter, so its texts are stored in this row only.</summary>
 internal sealed class Exemption : IStateful<ExemptionState>
 {
     public required string Id { get; init; }

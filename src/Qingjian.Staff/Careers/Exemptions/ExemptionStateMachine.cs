@@ -3,7 +3,7 @@ using static Qingjian.Staff.Careers.Exemptions.ExemptionState;
 
 namespace Qingjian.Staff.Careers.Exemptions;
 
-/// <summary>The officer applies, the legal office looks into it, a leader finds.</summary>
+/// <summary>The officer applies, the legal office investigates, and a leader decides.</summary>
 internal static class ExemptionStateMachine
 {
     public static readonly StateMachine<Exemption, ExemptionState> Table = new StateMachine<Exemption, ExemptionState>("exemption", "尽职免责申请")

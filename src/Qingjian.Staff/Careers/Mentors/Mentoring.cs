@@ -16,11 +16,11 @@ internal enum MentoringState
 }
 
 /// <param name="Text">What the learner is to be able to do.</param>
-/// <param name="ReachedOn">Null until the mentor has seen it.</param>
-/// <param name="Shown">By what he has seen it.</param>
+/// <param name="ReachedOn">Null until the mentor has confirmed the goal.</param>
+/// <param name="Shown">The evidence by which the mentor confirmed the goal.</param>
 internal sealed record MentoringGoal(string Text, DateOnly? ReachedOn = null, string? Shown = null);
 
-/// <summary>老带新: an experienced officer takes a newcomer to some goals by a day. It lies in the area of the learner.</summary>
+/// <summary>老带新: an experienced officer guides a newcomer to agreed goals by a set day. The record belongs to the learner's area.</summary>
 internal sealed class Mentoring : IStateful<MentoringState>
 {
     public required string Id { get; init; }

@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Careers.Uniforms;
 
-/// <summary>登记配发: one garment, or all that a person lacks or has worn to the end of its term.</summary>
+/// <summary>登记配发: issues one garment, or all garments that a person lacks or whose service life is over.</summary>
 internal static class IssueUniform
 {
     internal sealed record Request(

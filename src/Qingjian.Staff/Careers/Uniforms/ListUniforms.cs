@@ -2,7 +2,7 @@ using Qingjian.Staff.Qualifying;
 
 namespace Qingjian.Staff.Careers.Uniforms;
 
-/// <summary>制式服装: every issue, what is due first on top.</summary>
+/// <summary>制式服装: every issue, with those due soonest at the top.</summary>
 internal static class ListUniforms
 {
     internal sealed record Row(

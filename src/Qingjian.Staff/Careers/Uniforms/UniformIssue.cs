@@ -21,7 +21,7 @@ internal sealed class UniformIssue
     public required string Id { get; init; }
     public required string PersonId { get; init; }
 
-    /// <summary>Its code in the law.</summary>
+    /// <summary>The garment's code in the law file.</summary>
     public required string Garment { get; init; }
     public required string Name { get; init; }
     public ClimateZone Zone { get; init; }

@@ -14,7 +14,7 @@ internal sealed class UniformLaw(IOptions<StorageOptions> storage)
 
 internal sealed record Garment(string Code, string Name, string Unit, IReadOnlyList<GarmentAllowance> Allowances)
 {
-    /// <summary>Null where it is not worn.</summary>
+    /// <summary>The allowance in a climate zone; null where the garment is not issued there.</summary>
     public GarmentAllowance? In(ClimateZone zone) => Allowances.FirstOrDefault(each => each.ClimateZones.Contains(zone.InChinese()));
 }
 

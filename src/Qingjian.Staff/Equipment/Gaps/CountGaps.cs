@@ -2,10 +2,10 @@ using Qingjian.Staff.Standard;
 
 namespace Qingjian.Staff.Equipment.Gaps;
 
-/// <summary>One organisation against the standard; without lines where that does not apply to it.</summary>
+/// <summary>One organisation compared with the standard; it has no lines where the standard does not apply to it.</summary>
 internal sealed record Equipped(Holder Holder, StandardLevel Level, int? Offices, bool Applies, IReadOnlyList<GapLine> Lines);
 
-/// <summary>Holds what the organisations of the caller's area have today against what the standard asks of them.</summary>
+/// <summary>Compares what the organisations of the caller's area have today with what the standard requires of them.</summary>
 internal sealed class CountGaps(StaffDb db, EquipmentLaw law, Holders holders)
 {
     private sealed record Bought(string Division, string KindCode, Money Price);
@@ -20,7 +20,7 @@ internal sealed class CountGaps(StaffDb db, EquipmentLaw law, Holders holders)
             .Select(same => new { same.Key, Count = same.Count() })
             .ToDictionaryAsync(same => (same.Key.OrganisationId, same.Key.KindCode), same => same.Count, ct);
         var typed = (await db.Set<KindPrice>().AsNoTracking().Where(price => price.Price != null).ToListAsync(ct)).ToLookup(price => price.KindCode);
-        // Of the whole city for a county too, so that both see one cost.
+        // Purchases are summed for the whole city, even for a county's caller, so that both levels see the same cost.
         var bought = (
             await db.Set<Device>()
                 .IgnoreQueryFilters()
@@ -59,7 +59,7 @@ internal sealed class CountGaps(StaffDb db, EquipmentLaw law, Holders holders)
         }
     }
 
-    // The standard is for those who enforce, down to the county: a team, else the bureau or branch of a place that has none.
+    // The standard applies to enforcing units down to county level: a team, or else the bureau or branch of a place that has no team.
     private static bool Enforces(OrganisationCard card, IReadOnlyList<Holder> all) =>
         DivisionScope.Prefix(card.Division).Length <= 6
         && (

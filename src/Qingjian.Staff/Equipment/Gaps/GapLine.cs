@@ -15,8 +15,8 @@ internal enum GapStanding
     Optional,
 }
 
-/// <summary>One kind in one organisation. Null is what is not known.</summary>
-/// <param name="Basis">How the need comes about, in words.</param>
+/// <summary>One kind of equipment in one organisation. Null means not known.</summary>
+/// <param name="Basis">How the required number is calculated, in words.</param>
 /// <param name="Have">Serviceable pieces.</param>
 /// <param name="PriceFrom">Where the price comes from, in words.</param>
 /// <param name="OwnPriceFen">The price that was typed for the caller's own area.</param>

@@ -6,7 +6,7 @@ internal static class ListGaps
     public const string Type = "equipment-gap";
     private const string Unknown = "未知";
 
-    /// <param name="Agency">Id of an organisation: it and all below it.</param>
+    /// <param name="Agency">Id of an organisation; selects it and all organisations below it.</param>
     internal sealed record Filter(string? OrganisationId = null, string? Kind = null, string? Agency = null);
 
     private static readonly ListDefinition<Computed<GapLine>, GapLine> Definition = new(
@@ -19,7 +19,7 @@ internal static class ListGaps
     {
         Topic = "equipment",
         Tabs = AllTabs(),
-        // What is not known sorts below nought.
+        // Unknown figures sort below zero.
         Orders =
         {
             ["need"] = one => one.Row.Need ?? -1,
@@ -41,7 +41,7 @@ internal static class ListGaps
 
     public static void Map(RouteGroupBuilder gaps) => Definition.Map<Filter>(gaps, "/lines");
 
-    // Each state is a tab of its own, so that the counts name those without rows too.
+    // Each state is a tab of its own, so that the counts include states without rows.
     private static Tabs<Computed<GapLine>> AllTabs()
     {
         var tabs = new Tabs<Computed<GapLine>>();
@@ -66,6 +66,6 @@ internal static class ListGaps
         ];
     }
 
-    // An empty cell would be added up as nought.
+    // A missing figure is written as a word, because an empty cell would be summed as zero.
     private static object Said(GapLine line, decimal? figure) => (object?)figure ?? (line.Optional ? "按需" : Unknown);
 }

@@ -7,11 +7,11 @@ internal sealed class KindPrice
 {
     public required string Id { get; init; }
 
-    /// <summary>Leading digits of the divisions it holds for.</summary>
+    /// <summary>Leading digits of the divisions to which the price applies.</summary>
     public required string Area { get; init; }
     public required string KindCode { get; init; }
 
-    /// <summary>Null once it was taken back.</summary>
+    /// <summary>Null once the price has been withdrawn.</summary>
     public Money? Price { get; set; }
 }
 

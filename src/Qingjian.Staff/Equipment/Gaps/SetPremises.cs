@@ -1,14 +1,14 @@
 namespace Qingjian.Staff.Equipment.Gaps;
 
-/// <summary>What the standard asks of an organisation and the house cannot know.</summary>
+/// <summary>Facts about an organisation that the standard depends on and the program cannot know.</summary>
 internal sealed class Premises : IDivisionScoped
 {
-    /// <summary>That of the organisation.</summary>
+    /// <summary>The id of the organisation.</summary>
     public required string Id { get; init; }
     public required string Division { get; set; }
     public int? Offices { get; set; }
 
-    /// <summary>Whether it is held against the standard.</summary>
+    /// <summary>Whether the standard applies to the organisation.</summary>
     public bool Applies { get; set; }
 }
 

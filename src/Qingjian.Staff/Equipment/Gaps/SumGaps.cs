@@ -5,9 +5,9 @@ namespace Qingjian.Staff.Equipment.Gaps;
 /// <summary>The lines added up: in all, by organisation and by kind.</summary>
 internal static class SumGaps
 {
-    /// <param name="Need">Of the lines whose need is known; null where none is.</param>
-    /// <param name="Covered">Pieces that are there and needed: a surplus closes no other gap.</param>
-    /// <param name="CostFen">Of the gaps whose price is known; null where nothing can be said but that there may be some.</param>
+    /// <param name="Need">The sum over the lines whose need is known; null where none is.</param>
+    /// <param name="Covered">Pieces that are both present and needed: a surplus of one kind closes no other gap.</param>
+    /// <param name="CostFen">The cost of the gaps whose price is known; null where no cost is known but there may be some.</param>
     /// <param name="Unpriced">Missing pieces without a price.</param>
     /// <param name="Unknown">Lines whose need is not known.</param>
     internal sealed record Sum(int? Need, int? Covered, int? Gap, long? CostFen, int Unpriced, int Unknown);

@@ -6,14 +6,14 @@ namespace Qingjian.Staff.Equipment.Models;
 /// <summary>How a model is used. Whoever scans a label reads all of it.</summary>
 internal sealed record ModelGuide(string Maker, string Parameters, string Troubleshooting, IReadOnlyList<GuideFile> Videos, IReadOnlyList<GuideFile> Manuals);
 
-/// <summary>型号: what all devices of it have in common, once for the whole house. It begins with its first device.</summary>
+/// <summary>型号: what all devices of a model have in common, stored once for the whole installation. A model is created with its first device.</summary>
 internal sealed class DeviceModel : IInstallationWide, IVersioned
 {
     public const string Type = "equipment-model";
 
     public required string Id { get; init; }
 
-    /// <summary>Division of whoever described it first, which changes it as do those above; empty until then.</summary>
+    /// <summary>The division of whoever first described the model; that division and those above it may change it. Empty until then.</summary>
     public string KeptBy { get; set; } = "";
     public required string KindCode { get; init; }
     public required string KindName { get; init; }
@@ -25,7 +25,8 @@ internal sealed class DeviceModel : IInstallationWide, IVersioned
     public List<GuideFile> Manuals { get; set; } = [];
     public long Version { get; set; }
 
-    /// <summary>The model of this name, added when it is new. Its id follows from the name, so blanks and capitals make no second one.</summary>
+    /// <summary>The model with this name, added if it is new. Its id is derived from the name, so differences in blanks and capitals create no second
+    /// model.</summary>
     public static async Task<DeviceModel> Named(StaffDb db, EquipmentKind kind, string name, CancellationToken ct)
     {
         var id = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{kind.Code}:{UserInput.NameKey(name)}")), 0, 16);

@@ -5,7 +5,7 @@ namespace Qingjian.Staff.Equipment.Models;
 /// <summary>A model, for whoever sees a device of it.</summary>
 internal static class ReadModel
 {
-    /// <param name="Devices">Of it, in the caller's area.</param>
+    /// <param name="Devices">Number of devices of this model in the caller's area.</param>
     internal sealed record View(string Name, ModelGuide Guide, int Devices, bool MayChange, long Version);
 
     public static void Map(RouteGroupBuilder models)

@@ -1,6 +1,7 @@
 namespace Qingjian.Staff.Examining.Bank;
 
-/// <summary>The questions of a course over all its marked papers. A question whose words or solution were changed begins anew.</summary>
+/// <summary>Analyses the questions of a course over all its marked papers. A question whose wording or solution was changed counts only the attempts at its
+/// current version.</summary>
 internal static class AnalyseBank
 {
     internal sealed record Item(string Id, ExamQuestionKind Kind, string Stem, int Attempts, double? Difficulty, double? Discrimination);

@@ -3,7 +3,8 @@ using Qingjian.Staff.Training.Courses;
 
 namespace Qingjian.Staff.Examining.Bank;
 
-/// <summary>The banks that the caller may read and keep: those of his centre, but for a course whose examination he is sitting in another post.</summary>
+/// <summary>The question banks that the caller may read and maintain: those of the caller's centre, except for a course whose examination the caller is sitting
+/// in another post.</summary>
 internal sealed class Banks(StaffDb db, Candidacy candidacy)
 {
     public async Task<IQueryable<Course>> Courses(CancellationToken ct)

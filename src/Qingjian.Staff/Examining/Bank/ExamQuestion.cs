@@ -17,7 +17,7 @@ internal enum ExamQuestionKind
     CaseAnalysis,
 }
 
-/// <summary>A question in the bank of a course. The division is the centre's, and no area below is its guest.</summary>
+/// <summary>A question in the bank of a course. The division is the centre's, and the question is not shared with the areas below it.</summary>
 internal sealed class ExamQuestion : IDivisionScoped, IVersioned
 {
     public required string Id { get; init; }
@@ -28,7 +28,7 @@ internal sealed class ExamQuestion : IDivisionScoped, IVersioned
     [FormField("题干", MaxLength = 4000)]
     public string Stem { get; set; } = "";
 
-    /// <summary>A, B and on; 正确 and 错误 for a judgement, none for a case analysis.</summary>
+    /// <summary>The options A, B and so on; 正确 and 错误 for a judgement, none for a case analysis.</summary>
     public IReadOnlyList<string> Options { get; set; } = [];
 
     /// <summary>The letters of the right options in their order; for a case analysis what the marker looks for.</summary>
@@ -39,7 +39,7 @@ internal sealed class ExamQuestion : IDivisionScoped, IVersioned
     public DateTimeOffset EnteredAt { get; init; }
     public long Version { get; set; }
 
-    /// <summary>The same for two questions that differ in blanks, width or the order of their options alone.</summary>
+    /// <summary>A key that is equal for two questions that differ only in blanks, character width or the order of their options.</summary>
     public string Likeness() => $"{CourseId}|{Kind}|{UserInput.NameKey(Stem)}|{string.Join('|', Options.Select(UserInput.NameKey).Order(StringComparer.Ordinal))}";
 
     public static ExamQuestion Of(Course course, ExamQuestionKind kind, DateTimeOffset now) =>

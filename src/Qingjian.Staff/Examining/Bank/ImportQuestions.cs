@@ -3,7 +3,8 @@ using Qingjian.Staff.Training.Courses;
 
 namespace Qingjian.Staff.Examining.Bank;
 
-/// <summary>A bank as people keep it in a table: options in columns or in one cell, the kind in a column, in the name of the sheet or nowhere.</summary>
+/// <summary>Imports a question bank from a table as people write it: options in columns or in one cell, and the kind in a column, in the name of the sheet or
+/// nowhere.</summary>
 internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live) : IImportKind
 {
     private const string Subject = "课程",
@@ -120,7 +121,8 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
     // 无 may be an option or an answer, but a picture or a failed formula is neither.
     private static string Written(Cells cells, string title) => cells.Optional(title) ?? cells.AsTyped(title);
 
-    // The answer is given for one question, so the options name its texts: the same 2 of another question is asked again.
+    // Asks the user which option an ambiguous answer means. The choices contain the options' texts, so the same answer 2 in another question is asked about
+    // again.
     private static string Settled(Cells cells, string solution, List<string> meanings, IReadOnlyList<string> options)
     {
         var said = meanings.ConvertAll(letters =>
@@ -130,7 +132,7 @@ internal sealed class ImportQuestions(StaffDb db, Banks banks, LiveSignals live)
         return meanings[Math.Max(0, said.IndexOf(chosen ?? ""))];
     }
 
-    // 无 and / fill the cells behind the last option, unless the answer names them.
+    // 无 and / after the last option are only fillers, unless the answer refers to them.
     private static IReadOnlyList<string> Options(Cells cells)
     {
         var options = Letters.Select(letter => Written(cells, $"选项{letter}")).ToList();

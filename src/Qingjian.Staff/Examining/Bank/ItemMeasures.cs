@@ -13,10 +13,11 @@ internal static class ItemMeasures
 
     private const double GroupShare = 0.27;
 
-    /// <summary>Mean share of its points: the higher, the easier.</summary>
+    /// <summary>The mean share of the question's points that was earned: the higher, the easier.</summary>
     public static double? Difficulty(IReadOnlyList<Attempt> attempts) => attempts.Count < Min ? null : attempts.Average(each => each.Earned);
 
-    /// <summary>Difficulty among the best 27 % less that among the worst. Who ties with the last of a group is in it, so that no order decides.</summary>
+    /// <summary>The difficulty among the best 27 % minus that among the worst. Examinees who tie with the last of a group are included, so the order does not
+    /// matter.</summary>
     public static double? Discrimination(IReadOnlyList<Attempt> attempts)
     {
         if (attempts.Count < Min)

@@ -2,7 +2,8 @@ using Qingjian.Staff.Examining.Exams;
 
 namespace Qingjian.Staff.Examining.Bank;
 
-/// <summary>Typing, correcting and removing questions. Papers that were drawn keep theirs as they were, and the trail never holds their words.</summary>
+/// <summary>Typing, correcting and removing questions. Papers that were drawn keep their questions as they were, and the audit log never holds the text of a
+/// question.</summary>
 internal static class KeepQuestions
 {
     public const string Type = "exam-question",

@@ -17,7 +17,7 @@ internal static class ListExamQuestions
 
     internal sealed record Filter(string? CourseId = null);
 
-    // Under the headings of the import, so that a bank can be taken to another house.
+    // Uses the headings of the import, so that a question bank can be taken to another installation.
     private static readonly ListDefinition<ExamQuestion, Row> Definition = new(
         "题库",
         Permission.RunTraining,

@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Examining.Bank;
 
-/// <summary>What a question has to be, whether it is typed or imported. Faults are named by the fields of the page's form.</summary>
+/// <summary>Validates and fills a question, whether typed or imported. Faults are named by the fields of the page's form.</summary>
 internal static class QuestionForm
 {
     public const int MaxOptions = 8;

@@ -11,7 +11,7 @@ internal sealed class UndoQuestions(StaffDb db, Banks banks) : UndoRule
 
     public override string Table => "staff_exam_question";
 
-    // Whoever takes a bank back may sit its examination in another post.
+    // The user who undoes the import of a bank may be sitting its examination in another post.
     public override bool Secret => true;
 
     public override string PathOf(ImportedRecord record) => $"/exam-questions?courseId={record.As<ExamQuestion>().CourseId}";
@@ -22,7 +22,7 @@ internal sealed class UndoQuestions(StaffDb db, Banks banks) : UndoRule
         foreach (var ofCourse in records.GroupBy(each => each.As<ExamQuestion>().CourseId))
         {
             var (course, stock) = (ofCourse.Key, await banks.Stock(ofCourse.Key, ct));
-            // A preview has marked the questions of later rows, which the store still counts.
+            // A preview has marked the questions of later rows as deleted, but the database still counts them.
             foreach (var going in db.ChangeTracker.Entries<ExamQuestion>().Where(each => each.State == EntityState.Deleted && each.Entity.CourseId == course))
                 stock[going.Entity.Kind]--;
             var open = await db.Exams.AsNoTracking().Where(exam => exam.CourseId == course && exam.State == ExamState.Open).ToListAsync(ct);

@@ -5,7 +5,7 @@ internal static partial class WrittenAnswers
 {
     public static readonly IReadOnlyList<string> TrueOrFalse = ["正确", "错误"];
 
-    /// <summary>AB, A,B, Ａ、Ｂ, (b) (a) and 答案：A和B are all AB; null where anything else stands there.</summary>
+    /// <summary>AB, A,B, Ａ、Ｂ, (b) (a) and 答案：A和B are all AB; null where the text contains anything else.</summary>
     public static string? Letters(string typed) =>
         Between().Replace(UserInput.Narrow(typed).ToUpperInvariant(), "") is { Length: > 0 } letters && letters.All(char.IsAsciiLetterUpper)
             ? string.Concat(letters.Distinct().Order())
@@ -44,7 +44,7 @@ internal static partial class WrittenAnswers
         static string Key(string option) => UserInput.NameKey(option).Trim('。', ';', ',', '、', '|');
     }
 
-    /// <summary>Null where the word is neither.</summary>
+    /// <summary>Reads a word as true or false; null where it is neither.</summary>
     public static bool? Truth(string typed) =>
         Between().Replace(UserInput.Narrow(typed).ToUpperInvariant(), "") switch
         {
@@ -58,7 +58,7 @@ internal static partial class WrittenAnswers
     public static string Unlettered(string option, int at) =>
         Label().Match(option) is { Success: true, Index: 0 } label && Letters(label.Groups[1].Value) == LetterOf(at) ? option[label.Length..].Trim() : option;
 
-    /// <summary>Options that share one cell, parted at their letters; without letters at line breaks and bars.</summary>
+    /// <summary>Splits options that share one cell at their letters, or, without letters, at line breaks and bars.</summary>
     public static IReadOnlyList<string> Parted(string cell)
     {
         List<int> starts = [];

@@ -3,10 +3,10 @@ using Qingjian.Staff.Training;
 
 namespace Qingjian.Staff.Examining.Exams;
 
-/// <summary>Which examinations are the caller's.</summary>
+/// <summary>Determines which examinations the caller may sit.</summary>
 internal sealed class Candidacy(StaffDb db)
 {
-    /// <summary>His sittings, in whichever post he began them.</summary>
+    /// <summary>The caller's sittings, in whichever post they were begun.</summary>
     public IQueryable<Sitting> Sittings
     {
         get
@@ -16,7 +16,7 @@ internal sealed class Candidacy(StaffDb db)
         }
     }
 
-    /// <summary>Why the examination is not for him, whatever the time; null when it is.</summary>
+    /// <summary>Why the caller may not sit the examination, regardless of the time; null when the caller may.</summary>
     public async Task<Refusal?> Guard(Exam exam, CancellationToken ct)
     {
         var (caller, person) = (db.Caller, db.Caller.PersonId);
@@ -55,6 +55,6 @@ internal sealed class Candidacy(StaffDb db)
         return facing;
     }
 
-    /// <summary>Their courses: no solution of these may reach him, through whatever page.</summary>
+    /// <summary>The courses of the caller's open examinations. No page may show the caller their solutions.</summary>
     public async Task<List<string>> Courses(CancellationToken ct) => (await Facing(ct)).ConvertAll(each => each.Exam.CourseId);
 }

@@ -2,7 +2,7 @@ using Qingjian.Staff.Examining.Sittings;
 
 namespace Qingjian.Staff.Examining.Exams;
 
-/// <summary>提前结束. From its end on the examinees see the right answers, so it waits for the last paper.</summary>
+/// <summary>提前结束. Once an examination ends the examinees see the right answers, so it cannot be closed before the last paper is in.</summary>
 internal sealed class CloseExam(StaffDb db) : EntityAction<Exam, ReasonRequest>
 {
     public static async Task<Refusal?> StillWriting(Exam exam, StaffDb db, CancellationToken ct) =>

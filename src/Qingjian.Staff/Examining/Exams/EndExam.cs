@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Examining.Exams;
 
-/// <summary>Its time is over, and the last paper is in.</summary>
+/// <summary>Ends an examination whose time is over, once the last paper is in.</summary>
 internal sealed class EndExam(StaffDb db) : EntityAction<Exam, EmptyRequest>
 {
     public override Task<Refusal?> Execute(Exam entity, EmptyRequest request, UnitOfWork work) => CloseExam.StillWriting(entity, db, work.Cancellation);

@@ -12,13 +12,14 @@ internal enum ExamState
     Closed,
 }
 
-/// <summary>So many questions of a kind, each for so many points.</summary>
+/// <summary>One part of a paper: a number of questions of one kind, with the points for each.</summary>
 internal sealed record ExamPart(ExamQuestionKind Kind, int Count, double Points);
 
 /// <summary>What a pass gives: the course as it was when the examination was set.</summary>
 internal sealed record ExamAward(string Title, QualificationKind Kind, Tier Tier, string? DeviceKind, int Hours, int? ValidMonths)
 {
-    /// <summary>The day before the same day so many months on; where that month lacks the day, its last. Null for good.</summary>
+    /// <summary>The last valid day: the day before the same date after the valid months, or the month's last day where it lacks that date. Null if the award
+    /// never expires.</summary>
     public DateOnly? LastDay(DateOnly first) =>
         ValidMonths is { } months && first.AddMonths(months) is var then ? then.AddDays(then.Day < first.Day ? 0 : -1) : null;
 }
@@ -38,7 +39,7 @@ internal sealed class Exam : IStateful<ExamState>, IShared
     /// <summary>Only for those who attended this session; null for everybody of the area.</summary>
     public string? SessionId { get; init; }
 
-    /// <summary>The examination that its make-ups began with; its own id where it is none.</summary>
+    /// <summary>The id of the original examination of a series of make-ups; the examination's own id if it is not a make-up.</summary>
     public required string FirstId { get; init; }
     public string? MakeUpId { get; set; }
     public required IReadOnlyList<ExamPart> Parts { get; init; }

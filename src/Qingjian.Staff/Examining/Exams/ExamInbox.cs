@@ -2,8 +2,8 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Staff.Examining.Exams;
 
-/// <summary>An examination lies before everybody who may sit it, until he begins. As turns of the examination, each beginning would have to write its
-/// row.</summary>
+/// <summary>An examination is in the inbox of everybody who may sit it, until he begins. With stored inbox entries, each candidate's start would have to write
+/// the examination's row.</summary>
 internal sealed class ExamInbox(StaffDb db, Candidacy candidacy) : IInboxSource
 {
     public IReadOnlyList<string> Kinds { get; } = ["考试"];

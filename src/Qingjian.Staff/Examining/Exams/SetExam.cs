@@ -5,7 +5,7 @@ using Qingjian.Staff.Training.Sessions;
 
 namespace Qingjian.Staff.Examining.Exams;
 
-/// <summary>发布考试: of a course for the whole area, or of a session for those who were there.</summary>
+/// <summary>发布考试: publishes an examination of a course for the whole area, or of a session for those who attended it.</summary>
 internal static class SetExam
 {
     private const int MaxQuestions = 200,

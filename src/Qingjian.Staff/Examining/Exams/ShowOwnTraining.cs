@@ -4,7 +4,7 @@ using Qingjian.Staff.Training.Sessions;
 
 namespace Qingjian.Staff.Examining.Exams;
 
-/// <summary>我的培训: what lies before the caller, and what he has sat.</summary>
+/// <summary>我的培训: the caller's upcoming examinations and sessions, and past results.</summary>
 internal static class ShowOwnTraining
 {
     internal sealed record Result(
@@ -20,7 +20,7 @@ internal static class ShowOwnTraining
     );
 
     /// <param name="Barred">Why he cannot begin now; null when he can, or has begun.</param>
-    /// <param name="OpensIn">Milliseconds until he can, where only the time stands in the way.</param>
+    /// <param name="OpensIn">Milliseconds until the examination opens, where only the time prevents beginning.</param>
     internal sealed record Chance(string? Barred, double? OpensIn, Result? Sitting);
 
     internal sealed record View(IReadOnlyList<ListExams.Row> Exams, IReadOnlyList<ListTrainingSessions.Row> Sessions, IReadOnlyList<Result> Results);
@@ -54,7 +54,7 @@ internal static class ShowOwnTraining
         );
     }
 
-    /// <summary>For the page of a person, in whichever post he sat them.</summary>
+    /// <summary>A person's results for the person's page, in whichever post the examinations were sat.</summary>
     public static async Task<Outcome<Record>> OfPerson(string id, StaffDb db, IPersonnel personnel, CancellationToken ct)
     {
         if (await personnel.Find(id, ct) is null)

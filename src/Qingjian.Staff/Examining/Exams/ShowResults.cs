@@ -7,7 +7,7 @@ namespace Qingjian.Staff.Examining.Exams;
 /// <summary>How an examination went in the caller's area.</summary>
 internal static class ShowResults
 {
-    /// <param name="Tenths">Marked papers by tenths of the full score; the last holds the full score too.</param>
+    /// <param name="Tenths">Marked papers by tenths of the full score; the last tenth includes the full score.</param>
     /// <param name="Mean">Null while no paper is marked.</param>
     internal sealed record View(IReadOnlyList<Figure> Figures, IReadOnlyList<Figure> Tenths, double? Mean, bool Own);
 

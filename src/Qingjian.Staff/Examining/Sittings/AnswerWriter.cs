@@ -3,15 +3,14 @@ using System.Data.Common;
 
 namespace Qingjian.Staff.Examining.Sittings;
 
-/// <summary>
-/// Saves the answers of all examinees. Each is one statement that checks owner, state and time itself; those that arrive while a transaction waits for the
-/// disk share the next one. So a thousand people hold one connection and cost few flushes, and nobody is answered before his text is safe.
-/// </summary>
+/// <summary>Saves the answers of all examinees. Each answer is one statement that checks owner, state and time itself; answers that arrive while a transaction
+/// waits for the disk share the next one. A thousand people thus use one connection and few flushes, and no request returns before its text is
+/// stored.</summary>
 internal sealed class AnswerWriter(MainDatabase store) : IDisposable
 {
     private const int MaxAtOnce = 200;
 
-    // In a cluster each transaction shares this lock, so that whoever collects a sheet can wait for those of the other programs.
+    // In a cluster each transaction takes this lock in shared mode, so that the program collecting a paper can wait for the other programs' writes.
     private const string Writing = "hashtextextended('answers', 1)";
 
     private const string Upsert = """
@@ -27,7 +26,7 @@ internal sealed class AnswerWriter(MainDatabase store) : IDisposable
     private readonly ConcurrentQueue<Waiting> line = new();
     private readonly SemaphoreSlim pen = new(1);
 
-    /// <summary>False when the person is writing no such question at that instant.</summary>
+    /// <summary>Saves an answer; false when the person has no such question in an open sitting at that instant.</summary>
     public async Task<bool> Save(DraftAnswer answer, string personId, DateTimeOffset at)
     {
         var mine = new Waiting(answer, personId, at, new(TaskCreationOptions.RunContinuationsAsynchronously));
@@ -45,7 +44,7 @@ internal sealed class AnswerWriter(MainDatabase store) : IDisposable
         return await mine.Saved.Task;
     }
 
-    /// <summary>Returns once those who were waiting are written.</summary>
+    /// <summary>Returns once the pending answers are written.</summary>
     public async Task Flush()
     {
         await pen.WaitAsync();
@@ -75,7 +74,7 @@ internal sealed class AnswerWriter(MainDatabase store) : IDisposable
         }
     }
 
-    // No request may cancel it: it carries the answers of others.
+    // No request may cancel this write, because the batch contains other people's answers.
     private async Task<List<bool>> Write(List<Waiting> batch)
     {
         await using var connection = await store.Open(CancellationToken.None);

@@ -3,7 +3,7 @@ using Qingjian.Staff.Training;
 
 namespace Qingjian.Staff.Examining.Sittings;
 
-/// <summary>开始答题: his paper is drawn and his time runs. Asked again, it answers the same sitting.</summary>
+/// <summary>开始答题: draws the examinee's paper and starts the clock. A repeated request returns the same sitting.</summary>
 internal static class BeginSitting
 {
     internal sealed record Begun(string Id);
@@ -57,7 +57,7 @@ internal static class BeginSitting
         }
         catch (DbUpdateException)
         {
-            // Two clicks at once: the table takes one sitting a person.
+            // Two clicks at once: the table allows only one sitting for each person.
             if (await earlier.FirstOrDefaultAsync(ct) is { } first)
                 return first;
             throw;

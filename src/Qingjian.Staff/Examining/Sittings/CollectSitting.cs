@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Examining.Sittings;
 
-/// <summary>Time is up: the house hands in what was saved.</summary>
+/// <summary>Time is up: the system hands in the saved answers.</summary>
 internal sealed class CollectSitting(Grading grading) : EntityAction<Sitting, EmptyRequest>
 {
     public override async Task<Refusal?> Execute(Sitting entity, EmptyRequest request, UnitOfWork work)

@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Examining.Sittings;
 
-/// <summary>更正评分: the points of one question. The result follows, and with it certificate and qualification.</summary>
+/// <summary>更正评分: corrects the points of one question, and updates the result, the certificate and the qualification accordingly.</summary>
 internal sealed class CorrectMark(Grading grading, Markers markers) : EntityAction<Sitting, CorrectMark.Request>
 {
     internal sealed record Request(

@@ -5,7 +5,7 @@ internal sealed class DraftAnswer
 {
     public required string SittingId { get; init; }
 
-    /// <summary>Of the question in the paper, from 0.</summary>
+    /// <summary>The index of the question in the paper, from 0.</summary>
     public int Place { get; init; }
     public required string Text { get; init; }
 

@@ -4,8 +4,8 @@ using Qingjian.Staff.Standard;
 
 namespace Qingjian.Staff.Examining.Sittings;
 
-/// <summary>From answers to the result, and on a pass to certificate and qualification. The acts themselves do not bear [Issues]: reading the certificate
-/// beforehand would tell an examinee whether his answers pass.</summary>
+/// <summary>Turns answers into a result, and a pass into a certificate and a qualification. The actions themselves do not have [Issues]: previewing the
+/// certificate would show an examinee whether the answers pass.</summary>
 [Issues("STAFF-PASS")]
 internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencies, IOfficers officers, EquipmentLaw equipment, PostTrainingLaw postTraining)
 {
@@ -44,7 +44,7 @@ internal sealed class Grading(StaffDb db, AnswerWriter writer, IAgencies agencie
     {
         var until = award.Kind == QualificationKind.PostTraining ? postTraining.LastDay(work.Today, work.Today) : award.LastDay(work.Today);
         var person = await officers.Person(sitting.PersonId, work.Cancellation);
-        // The centre counts its certificates, also in a house that has registered no bureau yet.
+        // The centre numbers its certificates, even in an installation that has registered no bureau yet.
         var agency = await agencies.For(sitting.CentreDivision, work.Cancellation) ?? new("", "生态环境局", "环境局", sitting.CentreDivision, "环", "", "");
         var paper = await work.Issue(
             "STAFF-PASS",

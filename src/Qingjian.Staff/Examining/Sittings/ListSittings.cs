@@ -19,7 +19,7 @@ internal static class ListSittings
         string? Number
     );
 
-    /// <param name="Tenth">Of the full score, from 0 to 9.</param>
+    /// <param name="Tenth">The tenth of the full score in which the result lies, from 0 to 9.</param>
     internal sealed record Filter(string? ExamId = null, string? CourseId = null, int? Tenth = null);
 
     private static readonly ListDefinition<Sitting, Row> Definition = new("考试成绩", Permission.RunTraining, ("sitting.export", "sitting", "list"), Found)

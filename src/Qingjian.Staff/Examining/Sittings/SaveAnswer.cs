@@ -2,7 +2,7 @@ using Qingjian.Staff.Examining.Exams;
 
 namespace Qingjian.Staff.Examining.Sittings;
 
-/// <summary>One answer as it is given. It is a draft and leaves no record; handing in does.</summary>
+/// <summary>Saves one answer as it is entered. It is a draft and leaves no audit record; handing in does.</summary>
 internal static class SaveAnswer
 {
     private const int MaxSigns = 5000;

@@ -7,7 +7,7 @@ namespace Qingjian.Staff.Examining.Sittings;
 /// <summary>A paper for its examinee, and once it is handed in for the centre. This is the one way by which a solution reaches an examinee.</summary>
 internal static class ShowSitting
 {
-    /// <summary>Whatever tells the right answer.</summary>
+    /// <summary>Everything that reveals the right answer.</summary>
     internal sealed record Key(string Solution, string Explanation, double? Earned, string Comment);
 
     internal sealed record Question(ExamQuestionKind Kind, string Stem, IReadOnlyList<string> Options, double Points, string Given, long Turn, Key? Key);

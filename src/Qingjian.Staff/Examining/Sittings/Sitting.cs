@@ -17,7 +17,7 @@ internal enum SittingState
     Failed,
 }
 
-/// <summary>A question as it was when it was drawn, and what became of it.</summary>
+/// <summary>A question as it was when it was drawn, with the answer and the points earned.</summary>
 /// <param name="Given">His answer, from the moment of handing in.</param>
 /// <param name="Earned">Null until it is marked.</param>
 internal sealed record SatQuestion(
@@ -69,7 +69,7 @@ internal sealed class Sitting : IStateful<SittingState>
     public required string Unit { get; init; }
     public required IReadOnlyList<SatQuestion> Questions { get; set; }
 
-    /// <summary>How many questions it has: an answer is saved without reading them.</summary>
+    /// <summary>The number of questions, stored so that an answer can be saved without reading them.</summary>
     public int Length { get; init; }
     public DateTimeOffset BegunAt { get; init; }
     public DateTimeOffset EndsAt { get; init; }

@@ -2,7 +2,7 @@ using Qingjian.Matters.Contract;
 
 namespace Qingjian.Staff.Experts.Invitations;
 
-/// <summary>The opinion of an expert from outside was typed in otherwise than he signed it: a new paper corrects the first.</summary>
+/// <summary>Issues a correcting paper when an outside expert's opinion was typed in differently from the signed original.</summary>
 [Issues("EXPERT-OPINION")]
 internal sealed class CorrectOpinion(StaffDb db, IEnumerable<IAdvisable> matters)
 {

@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Experts.Invitations;
 
-/// <summary>申明回避: he is not invited to this matter again.</summary>
+/// <summary>申明回避: the expert declares an interest and cannot be invited to this matter again.</summary>
 internal sealed class DeclareConflict : EntityAction<ExpertInvitation, ReasonRequest>
 {
     public override Task<Refusal?> Guard(ExpertInvitation entity, UnitOfWork work) => Task.FromResult(entity.NotAnswering(work.Caller));

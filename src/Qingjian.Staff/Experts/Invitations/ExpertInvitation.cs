@@ -23,8 +23,8 @@ internal enum InvitationState
     Withdrawn,
 }
 
-/// <summary>专家咨询: one question on a case or task, to one expert. It has the division of that matter and is sealed with it. A colleague sees it from
-/// wherever he is, but not the matter itself.</summary>
+/// <summary>专家咨询: one question on a case or task, to one expert. The invitation has the division of that matter and is sealed with it. An invited colleague
+/// sees the invitation from any area, but not the matter itself.</summary>
 internal sealed class ExpertInvitation : IStateful<InvitationState>, IShared, IHoldsFiles
 {
     public required string Id { get; init; }
@@ -40,7 +40,7 @@ internal sealed class ExpertInvitation : IStateful<InvitationState>, IShared, IH
     public required string ExpertName { get; init; }
     public required string ExpertUnit { get; init; }
 
-    /// <summary>Null for an expert from outside: the inviter enters what he answers.</summary>
+    /// <summary>Null for an outside expert, whose answers the inviter enters.</summary>
     public string? PersonId { get; init; }
     public string? PersonDivision { get; init; }
     public required string Question { get; init; }

@@ -3,7 +3,8 @@ using Qingjian.Staff.Library;
 
 namespace Qingjian.Staff.Experts.Invitations;
 
-/// <summary>出具意见: it becomes a paper, and is never changed. For an expert from outside the inviter enters it, with the sheet that he signed.</summary>
+/// <summary>出具意见: the opinion becomes a paper and is never changed. For an outside expert the inviter enters it, with the sheet that the expert
+/// signed.</summary>
 [Issues("EXPERT-OPINION")]
 internal sealed class GiveOpinion(GuideFiles guideFiles, IEnumerable<IAdvisable> matters) : EntityAction<ExpertInvitation, GiveOpinion.Request>
 {

@@ -27,7 +27,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
         return null;
     }
 
-    /// <summary>Why the caller invites nobody to it.</summary>
+    /// <summary>Why the caller may not invite an expert to the matter; null when the caller may.</summary>
     public Refusal? Guard(AdvisedMatter matter)
     {
         var caller = db.Caller;
@@ -85,7 +85,7 @@ internal sealed class InviteExpert(StaffDb db, IEnumerable<IAdvisable> matters, 
         : await db.IsSealedFrom(matter.Id, person, ct) ? Refusal.OfField("invitation-sealed", "expertId", $"这是保密案件，请先把{expert.Name}加入专案组。")
         : null;
 
-    // A colleague may stand in the pools of several areas.
+    // Also matches by person, because a colleague may be in the pools of several areas.
     private async Task<Refusal?> Asked(Expert expert, AdvisedMatter matter, CancellationToken ct)
     {
         var earlier = await db.Set<ExpertInvitation>()

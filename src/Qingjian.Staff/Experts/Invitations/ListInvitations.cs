@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Experts.Invitations;
 
-/// <summary>Who was asked about what: of all experts, or the log of one.</summary>
+/// <summary>Lists the invitations of all experts, or of one expert.</summary>
 internal static class ListInvitations
 {
     internal sealed record Row(

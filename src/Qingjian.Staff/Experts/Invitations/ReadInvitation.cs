@@ -2,7 +2,7 @@ using Qingjian.Staff.Library;
 
 namespace Qingjian.Staff.Experts.Invitations;
 
-/// <summary>What the page of an invitation reads, and the page of its case or task.</summary>
+/// <summary>The data for the page of an invitation, and for the page of its case or task.</summary>
 internal static class ReadInvitation
 {
     internal sealed record View(

@@ -33,7 +33,7 @@ internal sealed class BaseBooking : IStateful<BaseBookingState>
     public required string Unit { get; init; }
     public BookedPart Part { get; init; }
 
-    /// <summary>Midnight or noon; the end is the first instant after it.</summary>
+    /// <summary>Midnight or noon; the end is the first instant after the booked period.</summary>
     public DateTimeOffset StartsAt { get; init; }
     public DateTimeOffset EndsAt { get; init; }
 
@@ -46,14 +46,14 @@ internal sealed class BaseBooking : IStateful<BaseBookingState>
     public BaseBookingState State { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Those of all units that hold seats after an instant.</summary>
+    /// <summary>The bookings of all units that hold seats after an instant.</summary>
     public static IQueryable<BaseBooking> Holding(StaffDb db, DateTimeOffset after) =>
         db.Set<BaseBooking>().IgnoreQueryFilters().AsNoTracking().Where(each => each.State == BaseBookingState.Booked && each.EndsAt > after);
 
     public static int Taken(IEnumerable<BaseBooking> bookings, DateTimeOffset at) =>
         bookings.Where(each => each.StartsAt <= at && at < each.EndsAt).Sum(each => each.People);
 
-    /// <summary>The most seats that they take at once, from an instant on.</summary>
+    /// <summary>The most seats that the bookings take at once, from an instant on.</summary>
     public static int Busiest(IReadOnlyList<BaseBooking> bookings, DateTimeOffset from) =>
         bookings.Select(each => each.StartsAt).Where(at => at > from).Append(from).Max(at => Taken(bookings, at));
 

@@ -2,7 +2,7 @@ using Qingjian.Staff.Training;
 
 namespace Qingjian.Staff.Practice.Bases;
 
-/// <summary>预约: the head of a unit takes seats for half a day or a whole one. No approval follows: what is free is his.</summary>
+/// <summary>预约: the head of a unit books seats for half a day or a whole day. Free seats are granted without approval.</summary>
 internal static class BookBase
 {
     internal sealed record Request(
@@ -77,7 +77,8 @@ internal static class BookBase
             Purpose = UserInput.Line(request.Purpose),
             BookedByName = db.Caller.Name,
         };
-        // Written with the booking, on the version read before the count: of two at once, in whichever process, one fails.
+        // Marks the base as changed, so it is written with the booking on the version read before the count: of two simultaneous bookings, in any process, one
+        // fails.
         db.Entry(site).Property(each => each.Seats).IsModified = true;
         await workflow.Commit(booking, workflow.BeginCreate(booking, "book", $"{unit}预约{request.People}人", ct));
         return new Booked(booking.Id);

@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Practice.Bases;
 
-/// <summary>停用: not before every unit that counts on it has had its booking cancelled.</summary>
+/// <summary>停用: a base can be closed only after all its upcoming bookings have been cancelled.</summary>
 internal sealed class CloseBase(StaffDb db) : EntityAction<TrainingBase, ReasonRequest>
 {
     public override async Task<Refusal?> Guard(TrainingBase entity, UnitOfWork work) =>

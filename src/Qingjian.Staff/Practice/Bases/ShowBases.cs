@@ -7,7 +7,7 @@ internal static class ShowBases
 
     internal sealed record View(string Id, TrainingBaseKind Kind, string Name, string Address, int Seats, string About, TrainingBaseState State);
 
-    /// <summary>Free seats; null for a half that is over.</summary>
+    /// <summary>Free seats; null for a half day that is over.</summary>
     internal sealed record FreeDay(DateOnly Day, int? Morning, int? Afternoon);
 
     /// <param name="Bookable">It is open, and the caller may book it.</param>

@@ -24,7 +24,8 @@ internal enum TrainingBaseKind
     Plant,
 }
 
-/// <summary>实训基地 of a centre, which the units of its area book. Every booking counts its version up, so that no two take the same seats.</summary>
+/// <summary>实训基地 of a centre, which the units of its area book. Every booking increments the base's version, so that two bookings cannot take the same
+/// seats.</summary>
 internal sealed class TrainingBase : IStateful<TrainingBaseState>, IShared
 {
     private const int MaxSeats = 1000;
@@ -36,7 +37,7 @@ internal sealed class TrainingBase : IStateful<TrainingBaseState>, IShared
     public required string Name { get; init; }
     public required string Address { get; set; }
 
-    /// <summary>People at a time, of however many units.</summary>
+    /// <summary>The most people at one time, from all units together.</summary>
     public int Seats { get; set; }
     public required string About { get; set; }
     public TrainingBaseState State { get; set; }

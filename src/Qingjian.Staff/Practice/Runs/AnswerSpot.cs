@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Practice.Runs;
 
-/// <summary>An answer may be changed until the end; nothing says before then whether it is right.</summary>
+/// <summary>Answers the question of a spot. The answer may be changed until the run ends, and nothing reveals before then whether it is right.</summary>
 internal sealed class AnswerSpot : EntityAction<SceneRun, AnswerSpot.Request>
 {
     internal sealed record Request(long Version, int Place, int Option) : IRequest;

@@ -4,10 +4,10 @@ using Qingjian.Staff.Training;
 
 namespace Qingjian.Staff.Practice.Runs;
 
-/// <summary>开始实训. The run keeps the scene as it is now, whatever its centre changes later.</summary>
+/// <summary>开始实训. The run stores a copy of the scene, so later changes by its centre do not affect it.</summary>
 internal static class BeginRun
 {
-    /// <param name="BookingId">Under which he is at a base now.</param>
+    /// <param name="BookingId">The booking under which the player is at a base now.</param>
     internal sealed record Request(string SceneId, string? BookingId = null);
 
     internal sealed record Begun(string Id);
@@ -62,7 +62,7 @@ internal static class BeginRun
         }
         catch (DbUpdateException)
         {
-            // Two clicks at once: the table takes each attempt once.
+            // Two clicks at once: the table allows each attempt number only once.
             if (await earlier.FirstOrDefaultAsync(each => each.Attempt == run.Attempt, ct) is { } first)
                 return new Begun(first.Id);
             throw;

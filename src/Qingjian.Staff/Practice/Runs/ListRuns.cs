@@ -2,7 +2,7 @@ using System.Linq.Expressions;
 
 namespace Qingjian.Staff.Practice.Runs;
 
-/// <summary>实训成绩: everybody's own; those of the area for whoever trains it or keeps its files.</summary>
+/// <summary>实训成绩: everybody sees their own runs; those who run training or keep staff files see the runs of their area.</summary>
 internal static class ListRuns
 {
     internal sealed record Row(

@@ -11,14 +11,14 @@ internal enum SceneRunState
     Finished,
 }
 
-/// <summary>A spot as it was when the run began, its options shuffled, and what the player made of it.</summary>
-/// <param name="Found">He sees it: it is marked, or he has clicked on it.</param>
+/// <summary>A spot as it was when the run began, with its options shuffled, and the player's answer.</summary>
+/// <param name="Found">The player can see the spot: it is marked, or the player has clicked on it.</param>
 internal sealed record PlayedSpot(HotSpot Spot, bool Found, int? Given = null);
 
-/// <summary>One person's go at a scene. The division is that of his post.</summary>
+/// <summary>One person's attempt at a scene. The division is that of the person's post.</summary>
 internal sealed class SceneRun : IStateful<SceneRunState>
 {
-    /// <summary>The house's own choice: enough for a few wrong guesses, too few to sweep the picture.</summary>
+    /// <summary>A default of this program: enough for a few wrong guesses, too few to sweep the picture.</summary>
     public const int MaxMisses = 5;
 
     public required string Id { get; init; }
@@ -30,12 +30,12 @@ internal sealed class SceneRun : IStateful<SceneRunState>
     public required string Name { get; init; }
     public required string Unit { get; init; }
 
-    /// <summary>Null away from a base.</summary>
+    /// <summary>Null for a run played away from a base.</summary>
     public string? BaseId { get; init; }
     public string? BaseName { get; init; }
     public int Attempt { get; init; }
 
-    /// <summary>He could not know the solutions: it is his first attempt, and not at a scene that he keeps.</summary>
+    /// <summary>Whether the run counts: it is the player's first attempt, and not at a scene whose solutions the player can read.</summary>
     public bool Counts { get; init; }
     public DateTimeOffset BegunAt { get; init; }
     public DateTimeOffset EndsAt { get; init; }

@@ -35,7 +35,7 @@ internal static class ShowRun
         IReadOnlyList<Spot> Spots
     );
 
-    /// <summary>His runs, in whichever post he began them.</summary>
+    /// <summary>The caller's runs, in whichever post they were begun.</summary>
     public static IQueryable<SceneRun> Own(StaffDb db)
     {
         var person = db.Caller.PersonId;

@@ -2,16 +2,16 @@ using Qingjian.Staff.Practice.Scenes;
 
 namespace Qingjian.Staff.Practice.Runs;
 
-/// <summary>The scenes that the caller can play, with how he fared; for a centre its drafts too.</summary>
+/// <summary>The scenes that the caller can play, with the caller's scores; a centre sees its drafts too.</summary>
 internal static class ShowShelf
 {
-    /// <param name="Kept">The caller's centre keeps it.</param>
-    /// <param name="FirstScore">With <paramref name="BestScore"/>, his own.</param>
+    /// <param name="Kept">Whether the caller's centre maintains the scene.</param>
+    /// <param name="FirstScore">Like <paramref name="BestScore"/>, the caller's own score.</param>
     internal sealed record Card(ReadScene.View Scene, int Spots, int Faults, bool Kept, int? FirstScore, int? BestScore, bool Playing);
 
     internal sealed record Place(string BookingId, string BaseName, string Unit);
 
-    /// <param name="Places">The bases at which he may be now.</param>
+    /// <param name="Places">The bases at which the caller may be now.</param>
     internal sealed record Shelf(IReadOnlyList<Card> Cards, IReadOnlyList<Place> Places);
 
     public static async Task<Ok<Shelf>> Handle(StaffDb db, CancellationToken ct)

@@ -16,14 +16,14 @@ internal enum HotSpotKind
     Fault,
 }
 
-/// <summary>A place on a picture, in shares of its width and height from the upper left.</summary>
+/// <summary>A position on a picture, as fractions of its width and height from the upper left.</summary>
 internal sealed record ScenePoint(string Picture, double X, double Y)
 {
     public bool IsOn(IEnumerable<string> pictures) => pictures.Contains(Picture) && X is >= 0 and <= 1 && Y is >= 0 and <= 1;
 }
 
 /// <summary>A place with its question.</summary>
-/// <param name="At">Its middle.</param>
+/// <param name="At">The centre of the spot.</param>
 /// <param name="Width">With <paramref name="Height"/>: the box in which a click finds a hidden fault, in shares of the picture.</param>
 /// <param name="Solution">The right option, from 0.</param>
 internal sealed record HotSpot(
@@ -49,7 +49,7 @@ internal sealed record HotSpot(
             Explanation = UserInput.Text(Explanation),
         };
 
-    /// <summary>What keeps it from being played, in Chinese.</summary>
+    /// <summary>Why the spot cannot be played, in Chinese; null when it can.</summary>
     public string? Lack(IEnumerable<string> pictures) =>
         !At.IsOn(pictures) || Width is not (> 0 and <= 1) || Height is not (> 0 and <= 1) ? "不在照片上，请删除后重新点选"
         : Name.Length is 0 or > 30 ? "请填写名称，不超过30个字"

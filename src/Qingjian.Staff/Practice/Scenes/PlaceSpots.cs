@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Practice.Scenes;
 
-/// <summary>保存热点: all of them at once, with the pictures that are kept.</summary>
+/// <summary>保存热点: saves all spots at once, with the pictures that remain.</summary>
 internal sealed class PlaceSpots : EntityAction<Scene, PlaceSpots.Request>
 {
     private const int Max = 40;

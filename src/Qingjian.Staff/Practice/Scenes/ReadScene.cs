@@ -2,7 +2,7 @@ using Qingjian.Staff.Training;
 
 namespace Qingjian.Staff.Practice.Scenes;
 
-/// <summary>What the page of a centre's own scene reads. The centres below it see that page too, so the spots go by a route of their own.</summary>
+/// <summary>The data for the page of a centre's own scene. The centres below it see that page too, so the spots have a separate endpoint.</summary>
 internal static class ReadScene
 {
     internal sealed record View(string Id, string Title, string Maker, string Brief, int Minutes, IReadOnlyList<string> Pictures, SceneState State);

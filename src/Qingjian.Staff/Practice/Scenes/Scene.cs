@@ -9,7 +9,7 @@ internal enum SceneState
     Published,
 }
 
-/// <summary>模拟场景: pictures of a plant with their hot spots. A centre makes it for its area; those that are shipped are no rows.</summary>
+/// <summary>模拟场景: pictures of a plant with their hot spots. A centre makes a scene for its area; the shipped scenes are not stored in the database.</summary>
 internal sealed class Scene : IStateful<SceneState>, IShared
 {
     private const int MaxMinutes = 120;

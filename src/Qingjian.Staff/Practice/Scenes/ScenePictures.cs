@@ -24,7 +24,7 @@ internal sealed class ScenePictures(GuideFiles guideFiles, FileStore store, Mark
         return null;
     }
 
-    /// <param name="pictures">Of a scene or run that the caller may see; null where there is none.</param>
+    /// <param name="pictures">The pictures of a scene or run that the caller may see; null where there is no such scene or run.</param>
     public async Task<Outcome<FileStreamHttpResult>> Show(
         List<string>? pictures,
         string picture,

@@ -18,7 +18,7 @@ internal static class ShippedScenes
 
     public static Scene? Find(string id) => All.FirstOrDefault(scene => scene.Id == id);
 
-    /// <summary>Null for what is no shipped file.</summary>
+    /// <summary>Opens a shipped file; null when there is none of that name.</summary>
     public static Stream? Open(string name) => typeof(ShippedScenes).Assembly.GetManifestResourceStream(Prefix + name);
 
     private static Scene Read(string id)

@@ -2,7 +2,7 @@ using Qingjian.Staff.Qualifying;
 
 namespace Qingjian.Staff.Training.Courses;
 
-/// <summary>修改: examinations that are set already give what the course gave then.</summary>
+/// <summary>修改: changes a course. Examinations that are already set keep the award that the course had then.</summary>
 internal sealed class ChangeCourse(CourseForm form) : EntityAction<Course, ChangeCourse.Request>
 {
     internal sealed record Request(

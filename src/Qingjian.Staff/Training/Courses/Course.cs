@@ -29,7 +29,7 @@ internal sealed class Course : IStateful<CourseState>, IShared
     public string? DeviceKind { get; set; }
     public int Hours { get; set; }
 
-    /// <summary>How long its qualification holds; null for good.</summary>
+    /// <summary>How many months the course's qualification is valid; null if it never expires.</summary>
     public int? ValidMonths { get; set; }
     public string About { get; set; } = "";
     public IReadOnlyList<CourseFile> Material { get; set; } = [];

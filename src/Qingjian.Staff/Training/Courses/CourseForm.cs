@@ -3,7 +3,7 @@ using Qingjian.Staff.Standard;
 
 namespace Qingjian.Staff.Training.Courses;
 
-/// <summary>What is said of a course, when it is offered and when it is changed.</summary>
+/// <summary>The details of a course that are entered when it is offered and when it is changed.</summary>
 internal interface ICourseFacts
 {
     string Title { get; }
@@ -34,7 +34,7 @@ internal sealed class CourseForm(StaffDb db, EquipmentLaw law, PostTrainingLaw p
         var months = facts.Kind == QualificationKind.PostTraining ? 12 * postTraining.YearsOn(db.Today) : facts.ValidMonths;
         if (facts.ValidMonths is { } typed && typed != months)
             return Refusal.OfField("course-months", "validMonths", $"岗位培训按规定管{months}个月，这一项请不要填写。");
-        // An imported question finds its course by the title.
+        // Titles must be unique, because an imported question finds its course by the title.
         if (await db.Courses.AnyAsync(other => other.Division == course.Division && other.Title == title && other.Id != course.Id, ct))
             return Refusal.OfField("course-twice", "title", $"已有课程“{title}”，请换一个名称，例如加上等级。");
         List<string> ids = [.. (facts.FileIds ?? []).Distinct()];

@@ -18,8 +18,8 @@ internal static class ListCourses
         CourseState State
     );
 
-    /// <param name="Own">The caller's centre keeps it, with its bank.</param>
-    /// <param name="Served">His unit may order it.</param>
+    /// <param name="Own">Whether the caller's centre maintains the course and its question bank.</param>
+    /// <param name="Served">Whether the caller's unit may order the course.</param>
     internal sealed record Choice(string Id, string Title, string Provider, bool Own, bool Served);
 
     public static readonly ListDefinition<Course, Row> Definition = new("课程", Permission.ReadPeople, c => c.OfferedAt)

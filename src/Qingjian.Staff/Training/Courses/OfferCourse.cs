@@ -2,7 +2,7 @@ using Qingjian.Staff.Qualifying;
 
 namespace Qingjian.Staff.Training.Courses;
 
-/// <summary>开设课程: it stands on the menu of the caller's area and of all below it.</summary>
+/// <summary>开设课程: offers a course in the caller's area and all areas below it.</summary>
 internal static class OfferCourse
 {
     internal sealed record Request(

@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Training.Orders;
 
-/// <summary>The orders that wait for the caller's centre, by course; what most people want stands first.</summary>
+/// <summary>The orders that wait for the caller's centre, grouped by course, with the course wanted by most people first.</summary>
 internal static class GatherDemand
 {
     internal sealed record Wanted(string CourseId, string Title, int People, IReadOnlyList<ListTrainingOrders.Row> Orders);

@@ -30,7 +30,7 @@ internal enum TrainingOrderState
     Withdrawn,
 }
 
-/// <summary>点单: a unit wants a course for so many of its people. The division is the unit's.</summary>
+/// <summary>点单: a unit's request for a course for a number of its people. The division is the unit's.</summary>
 internal sealed class TrainingOrder : IStateful<TrainingOrderState>
 {
     public required string Id { get; init; }

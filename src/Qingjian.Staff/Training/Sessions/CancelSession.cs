@@ -2,7 +2,7 @@ using Qingjian.Staff.Training.Orders;
 
 namespace Qingjian.Staff.Training.Sessions;
 
-/// <summary>取消培训班: its orders wait again.</summary>
+/// <summary>取消培训班: cancels a session and reopens its orders.</summary>
 internal sealed class CancelSession(StaffDb db) : EntityAction<TrainingSession, ReasonRequest>
 {
     public override async Task<Refusal?> Execute(TrainingSession entity, ReasonRequest request, UnitOfWork work)

@@ -11,7 +11,7 @@ internal sealed class Enrolment
     public required string Name { get; init; }
     public required string Unit { get; init; }
 
-    /// <summary>Division of his post.</summary>
+    /// <summary>The division of the person's post.</summary>
     public required string Area { get; init; }
 
     /// <summary>Null until attendance is recorded.</summary>

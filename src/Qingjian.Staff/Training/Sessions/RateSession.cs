@@ -1,6 +1,6 @@
 namespace Qingjian.Staff.Training.Sessions;
 
-/// <summary>评价: once, by somebody who was there. The time line says that he rated, not how.</summary>
+/// <summary>评价: once, by somebody who attended. The history says that he rated, not how.</summary>
 internal sealed class RateSession(StaffDb db) : EntityAction<TrainingSession, RateSession.Request>
 {
     internal sealed record Request(long Version, int Content, int Trainer, int Use, string? Remark = null) : IRequest;

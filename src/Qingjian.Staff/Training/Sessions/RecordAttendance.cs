@@ -2,7 +2,7 @@ using Qingjian.Staff.Training.Orders;
 
 namespace Qingjian.Staff.Training.Sessions;
 
-/// <summary>登记出勤: the session was held and its orders are fulfilled. Taken again, it corrects who was there.</summary>
+/// <summary>登记出勤: records that the session was held and fulfils its orders. Running the action again corrects who attended.</summary>
 internal sealed class RecordAttendance(StaffDb db) : EntityAction<TrainingSession, RecordAttendance.Request>
 {
     internal sealed record Request(long Version, IReadOnlyList<string> PresentIds) : IRequest;
@@ -21,7 +21,7 @@ internal sealed class RecordAttendance(StaffDb db) : EntityAction<TrainingSessio
             return Refusal.OfField("training-present", "presentIds", "请在已报名的学员中勾选到场的人；没有人到场的，请取消培训班。");
         foreach (var each in roll)
             each.Present = present.Contains(each.PersonId);
-        // A trainer from a county moves the orders of other counties too.
+        // Ignores the area filter, because a trainer from a county also fulfils the orders of other counties.
         var orders = db.TrainingOrders.IgnoreQueryFilters().Where(o => o.SessionId == entity.Id && o.State == TrainingOrderState.Planned);
         foreach (var order in await orders.ToListAsync(work.Cancellation))
             if (await work.RunAction<TrainingOrder, StateChange<TrainingOrder, TrainingSession>, TrainingSession>(order, entity) is { } why)

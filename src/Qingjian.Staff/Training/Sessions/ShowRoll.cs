@@ -10,8 +10,8 @@ internal static class ShowRoll
     internal sealed record Means(int Count, double Content, double Trainer, double Use);
 
     /// <param name="Rated">Null while nobody has rated.</param>
-    /// <param name="Remarks">For trainer and centre alone.</param>
-    /// <param name="Own">The caller's centre holds it.</param>
+    /// <param name="Remarks">Shown only to the trainer and the centre.</param>
+    /// <param name="Own">Whether the caller's centre holds the session.</param>
     internal sealed record View(
         IReadOnlyList<Pupil> People,
         IReadOnlyList<ListTrainingOrders.Row> Orders,

@@ -46,7 +46,7 @@ internal sealed class TrainingSession : IStateful<TrainingSessionState>, IShared
     [FormField("名额", Min = 1, Max = 2000)]
     public int Seats { get; init; }
 
-    /// <summary>Counted in the row, so that its version keeps two from taking the last seat.</summary>
+    /// <summary>The count is stored in the row, so that its version keeps two people from taking the last seat.</summary>
     public int Enrolled { get; set; }
 
     /// <summary>Null for a trainer from outside, such as a maker's engineer: the centre answers for him.</summary>

@@ -70,7 +70,7 @@ public abstract class CountingStationTests(HostFixture host)
         (await Task.WhenAll(paths.Select(path => city.GetStringAsync(path)))).ShouldBe(before);
         (await Waiting(city)).ShouldBeEmpty();
 
-        // Even when it is made to count by a slip, its hours only wait.
+        // Even when the station is made to count by mistake, its hours only wait.
         await Purpose(city, "city", null, id).Done();
         (await Fine(city)).ShouldBe([20, 30, 40, 30]);
         (await Waiting(city)).ShouldBe(["工地 constant 720", "工地 inverted 720"], ignoreOrder: true);

@@ -383,7 +383,7 @@ public abstract class SiteTests(HostFixture host)
 
     private static string Word(JsonElement answer, params string[] path) => path.Aggregate(answer, (part, name) => part.GetProperty(name)).GetString()!;
 
-    // What other rooms read: day, hour and values.
+    // What other modules read: day, hour and values.
     private async Task<List<string>> Counting(string id, SitePeriod period = SitePeriod.Hour)
     {
         var now = host.Clock.GetUtcNow();

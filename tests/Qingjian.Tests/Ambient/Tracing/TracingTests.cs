@@ -46,7 +46,7 @@ public abstract class TracingTests(HostFixture host)
         await scene.TreatmentOff(culprit, "真凶厂", 2);
         await Complain(scene, culprit);
 
-        // The house sees the rise while it lasts, follows it, and traces it once.
+        // The program detects the rise while it lasts, follows it, and traces it once.
         await Watch(scene, 5);
         host.Clock.Set(scene.At(12));
         await scene.Send(site, 5, 12, hour => Air(Risen(hour), 1));

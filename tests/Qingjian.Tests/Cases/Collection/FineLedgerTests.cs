@@ -74,7 +74,7 @@ public sealed class FineLedgerTests
         account.On(First.AddDays(20)).ShouldBe(new FineBalance(new(1000), 120, new(1120), Money.Zero, Money.Zero, new(180)));
     }
 
-    // Lives through the days in whole hundredths of a fen, without the product's arithmetic; answers late fee, outstanding and received, in fen.
+    // Simulates the days in whole hundredths of a fen, without the product's arithmetic; returns late fee, outstanding and received, in fen.
     private static (FineAccount Account, List<(long, long, long)> Counted) Play(Random random)
     {
         var dues = Enumerable.Range(0, random.Next(1, 5)).Select(at => (Fen: (long)random.Next(1, 20_000_000), Day: 15 + (at * 40) + random.Next(30))).ToList();

@@ -96,7 +96,7 @@ internal static class MoneyStory
                 .Select(line => line!["step"]!.GetValue<string>()),
         ];
 
-    /// <summary>Posts to a thing with a life, at its present version.</summary>
+    /// <summary>Posts to an entity with a state machine, at its present version.</summary>
     public static async Task<HttpResponseMessage> Ask(this HttpClient who, string thing, string act, object body)
     {
         var json = JsonSerializer.SerializeToNode(body, StoredJson.Options)!.AsObject();

@@ -16,7 +16,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Cases.Discretion;
 
-/// <summary>The parts that need no house: workbooks, numbers of papers, distances.</summary>
+/// <summary>The parts that need no installation: workbooks, numbers of papers, distances.</summary>
 public sealed class WeighingPartTests
 {
     private static Outcome<string> Read(byte[] file) => TableReader.Read(new MemoryStream(file), "own", Law.Book.Causes(Law.Day));

@@ -361,7 +361,7 @@ public sealed class WeighingOnPostgres(PostgresHost host) : IClassFixture<Postgr
     public Task A_bureau_loads_its_own_table_and_its_old_decisions() => OwnData.Load(host);
 }
 
-/// <summary>One walk that touches every table and query of the wing.</summary>
+/// <summary>One scenario that touches every table and query of the feature folder.</summary>
 internal static class OwnData
 {
     public static async Task Load(HostFixture host)

@@ -13,7 +13,7 @@ using Shouldly;
 
 namespace Qingjian.Tests.Cases.Measures;
 
-/// <summary>A side track of a story, and the calls that its page makes.</summary>
+/// <summary>A sub-procedure of a story, and the calls that its page makes.</summary>
 internal sealed record Track(CaseStory Story, string Kind, string Id)
 {
     public async Task<JsonNode> Read() => (await Story.Leader.GetFromJsonAsync<JsonNode>($"/api/{Kind}/{Id}"))!["thing"]!;
@@ -95,7 +95,7 @@ internal static class MeasureSteps
             await story.Legal.PostAsJsonAsync($"/api/rules/{digest}/confirm", new { source = "生态环境部网站", note = "仍然有效" }).Done();
     }
 
-    /// <summary>Takes an act by which a side track begins.</summary>
+    /// <summary>Takes an action that begins a sub-procedure.</summary>
     public static async Task<Track> Begins(this CaseStory story, HttpClient who, string act, object body, string kind)
     {
         await story.Refresh();
@@ -263,7 +263,7 @@ internal static class MeasureSteps
     public static async Task<string> Words(this CaseStory story, string code) =>
         Regex.Unescape(await story.Leader.GetStringAsync($"/api/papers/{await story.Paper(code)}"));
 
-    /// <summary>The step for which a thing lies in somebody's box; null when it does not.</summary>
+    /// <summary>The step for which an entity is in somebody's inbox; null when it is not there.</summary>
     public static async Task<string?> Step(this HttpClient who, string box, string id) =>
         (await who.GetFromJsonAsync<JsonNode>($"/api/inbox?box={box}&size=200"))!["items"]!.AsArray().FirstOrDefault(one => one.Text("id") == id)?.Text("step");
 

@@ -45,7 +45,8 @@ public abstract class CaseBundleTests(HostFixture host)
         BundleVerification.Run(new MemoryStream(zip), [], report);
         report.Faults.ShouldBeEmpty();
         report.Files.ShouldBeGreaterThan(3);
-        // The story puts its record into the table beside the act that seals it: so it has no entry, and both checks say so.
+        // The story puts its inspection record into the table without the action that seals it: so the record has no evidence log entry, and both checks say
+        // so.
         report.Description!.Withheld.ShouldHaveSingleItem().ShouldStartWith("现场检查笔录");
         report.Items.ShouldAllBe(item => item.State == ItemState.Whole);
         report.Description.Items.ShouldContain(item => item.Kind == "文书" && item.Facts.Any(fact => fact.Label == "制作人"));

@@ -66,7 +66,7 @@ public abstract class CasePageTests(HostFixture host)
         await story.Act(story.Leader, "terminate", new { reason = "当事人已经注销" });
         var file = await story.Read(story.Officer);
         file["procedure"]!["stages"]!.AsArray().Select(stage => $"{stage!["name"]} {stage["standing"]}").ShouldBe(["结案 now"]);
-        // No re-inspection is asked for: the goal lacks just what the act is refused for.
+        // No re-inspection is asked for: the goal lacks just what the action is refused for.
         var (goal, blocked) = (file["goal"]!, file["next"]!.AsArray().Single(next => $"{next!["act"]}" == "proposeClosing")!["blocked"]);
         $"{goal["act"]}".ShouldBe("proposeClosing");
         $"{blocked}".ShouldBe($"结案以前须先{goal["lacks"]!.AsArray().Single()!["what"]}。");

@@ -9,7 +9,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Cases.Ordinary;
 
-/// <summary>Papers after they were issued, and the acts that ask for more time: correction, public check, notice of a result, extension.</summary>
+/// <summary>Papers after they were issued, and the actions that ask for more time: correction, public check, notice of a result, extension.</summary>
 [Drives(typeof(AddEvidence), typeof(ExtendDecision), typeof(RefuseExtension), typeof(RequestExtension))]
 public abstract class CasePaperTests(HostFixture host)
 {

@@ -9,7 +9,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Tests.Cases.Ordinary;
 
-// What the page of a case leads its people to before an act, for stories that are about something else. Try sends an act without it.
+// The preparations that the case page leads its users through before an action, for stories that are about something else. Try sends an action without them.
 internal sealed partial class CaseStory
 {
     public static readonly object SoundMonitor = new
@@ -112,7 +112,7 @@ internal sealed partial class CaseStory
             await Besides(head, "endorse-filing", new { opinion = "同意承办人意见", linked });
     }
 
-    // Where it is refused, the act that follows is too, and the story reads that refusal.
+    // Where this action is refused, the action that follows is too, and the story reads that refusal.
     private async Task Besides(HttpClient who, string act, object body)
     {
         using var answer = await Try(who, act, body);

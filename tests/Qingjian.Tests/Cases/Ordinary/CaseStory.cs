@@ -40,7 +40,7 @@ internal sealed partial class CaseStory
 
     public void Day(int month, int day, int hour = 10) => Host.Clock.SetBeijing(2026, month, day, hour);
 
-    /// <summary>Posts an act of this case and expects it to be done; the version is carried along.</summary>
+    /// <summary>Posts an action on this case and expects it to succeed; the version is carried along.</summary>
     public async Task<JsonNode> Act(HttpClient who, string act, object body)
     {
         var answer = await Try(who, act, await Prepared(who, act, body, null));
@@ -53,7 +53,7 @@ internal sealed partial class CaseStory
         return done;
     }
 
-    /// <summary>Posts an act and expects a refusal with this code.</summary>
+    /// <summary>Posts an action and expects a refusal with this code.</summary>
     /// <returns>The refusal.</returns>
     public async Task<JsonNode> Refused(HttpClient who, string act, object body, string code)
     {
@@ -230,7 +230,7 @@ internal sealed partial class CaseStory
             })
             .ToArray();
 
-    /// <summary>The material beside an item of an act, a line for each piece.</summary>
+    /// <summary>The material beside an item of an action's approval sheet, a line for each piece.</summary>
     public async Task<string> Beside(string act, string item)
     {
         var sheet = (await Leader.GetFromJsonAsync<JsonNode>($"/api/approvals/{Case}/{act}"))!;

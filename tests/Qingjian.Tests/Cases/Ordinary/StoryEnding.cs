@@ -11,7 +11,7 @@ internal static class StoryEnding
 {
     public static DateOnly Today(this CaseStory story) => BeijingTime.DayOf(story.Host.Clock.GetUtcNow());
 
-    /// <summary>Posts an act and expects a refusal with this code that names an article.</summary>
+    /// <summary>Posts an action and expects a refusal with this code that names an article.</summary>
     public static async Task RefusedUnder(this CaseStory story, string article, HttpClient who, string act, object body, string code)
     {
         var refusal = await story.Refused(who, act, body, code);
@@ -57,7 +57,8 @@ internal static class StoryEnding
         await story.Serve(story.Officer, decision["paperId"]!.GetValue<string>(), story.Today());
     }
 
-    /// <summary>Publishes the served decision, and waits until the case has heard of it: a fact told later would change the case under the next act.</summary>
+    /// <summary>Publishes the served decision, and waits until the case has handled the event: an event delivered later would change the case during the next
+    /// action.</summary>
     public static async Task Publish(this CaseStory story)
     {
         await story.Host.DeliverEvents();

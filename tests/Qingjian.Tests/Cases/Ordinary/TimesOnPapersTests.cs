@@ -11,7 +11,7 @@ namespace Qingjian.Tests.Cases.Ordinary;
 [Trait("run", "full")]
 public sealed class TimesOnPapersTests(TimesOnPapersTests.OtherTimesHost host) : IClassFixture<TimesOnPapersTests.OtherTimesHost>
 {
-    /// <summary>A house whose law gives other times from 13 October 2026 on.</summary>
+    /// <summary>An installation whose law gives other times from 13 October 2026 on.</summary>
     public sealed class OtherTimesHost() : HostFixture(StorageKind.Embedded)
     {
         private static readonly Dictionary<string, int> Times = new()

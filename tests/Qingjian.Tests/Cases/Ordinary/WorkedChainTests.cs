@@ -117,7 +117,7 @@ public abstract class WorkedChainTests(HostFixture host)
         ).ShouldBe("no-doubt");
         text = await Publication();
         (await Refused("publish", new { compared = false, version = Version(text) })).ShouldBe("not-compared");
-        // The program dies right after the publication: the fact was written with it, and the next start tells the case file.
+        // The program dies right after the publication: the event was written with it, and the next start delivers the event to the case.
         await host.Services.GetRequiredService<Dispatcher>().StopAsync(default);
         var published = await story.Legal.PostAsJsonAsync($"/api/publications/{publication}/publish", new { compared = true, version = Version(text) });
         published.IsSuccessStatusCode.ShouldBeTrue(await published.Content.ReadAsStringAsync());

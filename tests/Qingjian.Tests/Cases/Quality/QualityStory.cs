@@ -23,7 +23,7 @@ internal static class QualityStory
 
     public static Task<JsonNode> Quality(this CaseStory story) => story.Reviewer.Json($"/api/cases/{story.Case}/quality");
 
-    /// <summary>Changes stored rows as the house: what happened outside the story.</summary>
+    /// <summary>Changes stored rows as the system user, for what happened outside the story.</summary>
     public static Task Meanwhile<TDb>(this CaseStory story, Func<TDb, Task> change)
         where TDb : ModuleDb =>
         story.Host.InScope(async all =>
@@ -143,7 +143,7 @@ internal static class QualityStory
         return (round, $"/api/file-reviews/{drawn.Text("id")}");
     }
 
-    /// <summary>Takes an act on a thing as it stands now.</summary>
+    /// <summary>Takes an action on an entity at its present version.</summary>
     /// <returns>Code of the refusal; null when it was done.</returns>
     public static async Task<string?> Try(this HttpClient who, string thing, string act, object body)
     {

@@ -31,7 +31,7 @@ using Case = Qingjian.Cases.Ordinary.Case;
 
 namespace Qingjian.Tests.Cases.Quality;
 
-/// <summary>What touches every table and query of the wing, for both stores.</summary>
+/// <summary>Tests that touch every table and query of the feature folder, for both stores.</summary>
 [Drives(typeof(LinkEvidence), typeof(SealRound), typeof(DrawFiles), typeof(ScoreFile), typeof(ObjectToScore), typeof(AnswerObjection))]
 public abstract class QualityTests(HostFixture host)
 {
@@ -268,7 +268,7 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
         var unpublished = ThreeSystems.Of(whole with { PublishBy = new(2026, 9, 10) })[0].Grounds[^1];
         (unpublished.Standing, unpublished.Sentence).ShouldBe((SystemStanding.NotNeeded, "决定不公开：涉及国家秘密"));
 
-        // A case that no fact told of is counted by the next run, as stored cases are by the first.
+        // A case for which no event was published is counted by the next run, as stored cases are by the first.
         await Run<KeepTallies>();
         (await story.Legal.Json("/api/case-tallies?filed=true"))["items"]!.AsArray().ShouldContain(each => each.Text("id") == story.Case);
 
@@ -350,7 +350,7 @@ public sealed class QualityOnSqlite(SqliteHost host) : QualityTests(host), IClas
                 Clocks = [.. file.Clocks, .. clocks],
             };
 
-        // Of a side track, made and served some days after the decision of the case.
+        // A paper of a sub-procedure, made and served some days after the decision of the case.
         Paper Made(string code, int days) =>
             new()
             {

@@ -15,7 +15,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Cases.Quality;
 
-/// <summary>The arithmetic of quality, without a house.</summary>
+/// <summary>The arithmetic of quality scores, without an installation.</summary>
 public sealed class ScoringRuleTests
 {
     private static readonly StorageOptions House = new() { LawFolder = LawFolder.Shipped };

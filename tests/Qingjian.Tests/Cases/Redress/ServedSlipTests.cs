@@ -20,7 +20,7 @@ using MeasureSteps = Qingjian.Tests.Cases.Measures.MeasureSteps;
 
 namespace Qingjian.Tests.Cases.Redress;
 
-/// <summary>Slips in what was recorded of services, payments, results, seizures and replies.</summary>
+/// <summary>Entry mistakes in what was recorded of services, payments, results, seizures and replies.</summary>
 [Trait("run", "full")]
 [Drives(typeof(ResumeExecution), typeof(ReopenRemedy), typeof(ResumeSeizure), typeof(RestoreDecision), typeof(RestorePublication))]
 public sealed class ServedSlipTests(SqliteHost host) : IClassFixture<SqliteHost>

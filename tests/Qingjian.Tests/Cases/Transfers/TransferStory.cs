@@ -8,7 +8,7 @@ using Shouldly;
 
 namespace Qingjian.Tests.Cases.Transfers;
 
-/// <summary>The steps that stories of side tracks take; a track is named by its address.</summary>
+/// <summary>The steps that stories of sub-procedures take; a sub-procedure is named by its address.</summary>
 internal static class TransferStory
 {
     public static readonly object Crime = new
@@ -28,7 +28,7 @@ internal static class TransferStory
 
     private static readonly JsonSerializerOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    /// <summary>Takes the act on the case by which a track begins.</summary>
+    /// <summary>Takes the action on the case that begins a sub-procedure.</summary>
     public static async Task<string> Begins(this CaseStory story, string act, object body, HttpClient? who = null)
     {
         await story.Refresh();
@@ -36,7 +36,7 @@ internal static class TransferStory
         return $"/api{(await story.Read(story.Leader))["tracks"]!.AsArray()[^1]!["path"]}";
     }
 
-    /// <summary>Takes an act on the case at its present version.</summary>
+    /// <summary>Takes an action on the case at its present version.</summary>
     public static async Task<string> Does(this CaseStory story, HttpClient who, string act, object body)
     {
         await story.Refresh();

@@ -64,7 +64,7 @@ public abstract partial class UpwardTests
         await Receive(city, second).Done();
         (await city.GetAsync($"{parcel}/receipt").Code()).ShouldBe("parcel-waiting");
 
-        // The upper house has two files of this name, and cannot tell which is meant.
+        // The higher-level installation has two files of this name, and cannot tell which is meant.
         await city.NewEnterprise("K厂");
         await city.NewEnterprise("K厂", "611026");
         (await city.Look($"{parcel}/rows")).GetProperty("rows").Each("items", "state").ShouldBe(["waiting", "refused"]);
@@ -78,7 +78,7 @@ public abstract partial class UpwardTests
         await city.DeleteAsync($"/api/parcel-senders/{(await city.Look("/api/parcel-senders")).Each("senders", "id").Single()}").Done();
         (await Receive(city, first).Code()).ShouldBe("parcel-sender");
 
-        // The tables of the receiving side, on the store of this house too.
+        // Exercises the tables of the receiving side on this installation's store too.
         using var own = await host.Engineer("611026");
         await Know(own, keys).Done();
         (await own.Look($"/api/parcels/{(await Receive(own, first).Done()).Id()}/rows"))

@@ -13,7 +13,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Exchange.Upward;
 
-/// <summary>Matters leave in a platform's form, and refused ones return. The facts share one house: each has a county of its own.</summary>
+/// <summary>Matters leave in a platform's form, and refused ones return. The tests share one installation: each has a county of its own.</summary>
 [Drives(
     typeof(AddUpwardForm),
     typeof(MakeUpwardBatch),

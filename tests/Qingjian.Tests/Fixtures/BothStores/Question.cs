@@ -73,7 +73,7 @@ internal sealed class Question(Expression query, Func<QueryContext, object?> onS
                 raw.sqlite3_trace(line.Handle, (strdelegate_trace?)null, null);
             }
         }
-        // What fails on SQLite is the story's own matter: some damage their house on purpose.
+        // A failure on SQLite is the story's own matter: some stories damage their database on purpose.
         catch (Exception)
         {
             return null;

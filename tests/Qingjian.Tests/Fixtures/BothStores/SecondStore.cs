@@ -4,21 +4,21 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Tests.Fixtures.BothStores;
 
-/// <summary>The empty house on PostgreSQL that gets the questions of all stories, one at a time.</summary>
+/// <summary>The empty database on PostgreSQL that gets the queries of all stories, one at a time.</summary>
 internal static class SecondStore
 {
     private static readonly Lazy<Task<MainDatabase>> House = new(Open);
     private static readonly SemaphoreSlim Free = new(1);
     private static readonly Dictionary<Type, DbContextOptions> Known = [];
 
-    /// <summary>Waits until nobody else asks; disposing ends the turn.</summary>
+    /// <summary>Waits until nobody else is querying; disposing releases the lock.</summary>
     public static async Task<IDisposable> Turn()
     {
         await Free.WaitAsync();
         return new Taken();
     }
 
-    /// <summary>What points a context of this type at it, as the program would. Within a turn.</summary>
+    /// <summary>The options that point a context of this type at this database, as the program would. Call while holding the lock.</summary>
     public static async Task<DbContextOptions> OptionsOf(Type context)
     {
         if (Known.TryGetValue(context, out var known))

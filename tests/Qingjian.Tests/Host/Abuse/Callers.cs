@@ -8,7 +8,7 @@ using Qingjian.Tests.Fixtures;
 
 namespace Qingjian.Tests.Host.Abuse;
 
-/// <summary>What came back, with the exception that the house logged for it.</summary>
+/// <summary>A response, with the exception that the program logged for it.</summary>
 internal sealed record Answer(int Status, string Text, Exception? Fault)
 {
     public bool Done => Status is >= 200 and < 300;
@@ -19,7 +19,7 @@ internal sealed record Answer(int Status, string Text, Exception? Fault)
             : $"{Status} {Text[..Math.Min(200, Text.Length)]}";
 }
 
-/// <summary>People who hold a duty in an area, one for each, asking one after the other.</summary>
+/// <summary>Users who hold a permission in an area, one user for each, sending requests one after the other.</summary>
 internal sealed class Callers : ILoggerProvider, ILogger
 {
     private static int asked;
@@ -33,12 +33,12 @@ internal sealed class Callers : ILoggerProvider, ILogger
         host.Services.GetRequiredService<ILoggerFactory>().AddProvider(this);
     }
 
-    /// <summary>An official where one has the duty.</summary>
+    /// <summary>A role with the permission: an official's, where there is one.</summary>
     public static Role RoleOf(Permission permission) => Enum.GetValues<Role>().Where(role => Permissions.Of(role).Contains(permission)).MinBy(role => role >= Role.Enterprise);
 
     /// <param name="permission">Null for somebody who is not signed in.</param>
     /// <param name="division">Area of the post.</param>
-    /// <param name="firm">Whom he works for, where only enterprises have the duty.</param>
+    /// <param name="firm">The enterprise that the user works for, where only enterprises have the permission.</param>
     public async Task<HttpClient> Holding(Permission? permission, string division, string? firm = null)
     {
         Role? role = permission is { } held ? RoleOf(held) : null;
@@ -54,7 +54,7 @@ internal sealed class Callers : ILoggerProvider, ILogger
     public async Task<Answer> Send(HttpClient who, string method, string path, HttpContent? content)
     {
         using var request = new HttpRequestMessage(new HttpMethod(method), path) { Content = content };
-        // Open doors count their calls by address, and all hosts of a run share that count.
+        // Public endpoints count their calls by address, and all hosts of a run share that count.
         request.Headers.Add("X-Forwarded-For", $"2001:db8:{Interlocked.Increment(ref asked) & 0xFFFF:x}::1");
         fault = null;
         using var answer = await who.SendAsync(request);

@@ -24,7 +24,8 @@ internal sealed partial record Door(string Method, RouteEndpoint Endpoint)
     /// <summary>The address before its first placeholder; null where it has none.</summary>
     public string? Shelf => Pattern.IndexOf("/{", StringComparison.Ordinal) is var at and >= 0 ? Pattern[..at] : null;
 
-    /// <summary>Whether an invented body may be let succeed: not where the house would call another machine, run a job or end the caller's session.</summary>
+    /// <summary>Whether an invented body may be allowed to succeed: not where the program would call another machine, run a job or end the caller's
+    /// session.</summary>
     public bool StaysAtHome => !Outward().IsMatch(Pattern) && Asks?.GetProperties().Any(each => OfMachine().IsMatch(each.Name)) != true;
 
     private IAcceptsMetadata? Accepts => Endpoint.Metadata.GetMetadata<IAcceptsMetadata>();

@@ -75,7 +75,7 @@ internal sealed class Holdings(HostFixture host, List<Held> rows)
         return Of(Tables.GetValueOrDefault(name) ?? name.Replace('-', '_').TrimEnd('s'));
     }
 
-    /// <summary>Fields of requests that name things, each with one of the <see cref="County"/>.</summary>
+    /// <summary>Request fields that name entities, each with an entity of the <see cref="County"/>.</summary>
     public Dictionary<string, JsonNode> Named()
     {
         var named = new Dictionary<string, JsonNode> { ["division"] = County, ["divisions"] = new JsonArray(County) };

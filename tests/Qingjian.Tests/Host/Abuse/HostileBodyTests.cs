@@ -9,11 +9,11 @@ using Xunit;
 
 namespace Qingjian.Tests.Host.Abuse;
 
-/// <summary>Every changing endpoint that needs no thing, or one that the released city has, with bodies made from its own request type.</summary>
+/// <summary>Every changing endpoint that needs no entity, or an entity that the released city has, with bodies made from its own request type.</summary>
 [Trait("run", "full")]
 public sealed class HostileBodyTests(ReleasedSqliteHost host, ITestOutputHelper output) : IClassFixture<ReleasedSqliteHost>, IDisposable
 {
-    /// <summary>Tables that change without an act, with the reason.</summary>
+    /// <summary>Tables that change without an audit record, with the reason.</summary>
     private static readonly Dictionary<string, string> Unaudited = new()
     {
         ["monitoring_judgement_state"] = "how far the background has come",

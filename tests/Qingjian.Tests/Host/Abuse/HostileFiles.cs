@@ -12,8 +12,8 @@ internal sealed record HostileFile(string Kind, string Name, byte[] Bytes)
 }
 
 /// <summary>Files that nobody should send, the same in every run. Every path within them leads to a folder of the test.</summary>
-/// <param name="headings">Of a list that the house imports, so that tables get as far as their rows.</param>
-/// <param name="docx">A template that the house takes.</param>
+/// <param name="headings">Headings of a list that the program imports, so that tables get as far as their rows.</param>
+/// <param name="docx">A template that the program accepts.</param>
 /// <param name="marker">A file of the test that no upload may bring to light.</param>
 internal sealed class HostileFiles(IReadOnlyList<string> headings, byte[] docx, string marker)
 {

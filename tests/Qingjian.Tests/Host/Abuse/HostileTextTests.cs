@@ -14,7 +14,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Host.Abuse;
 
-/// <summary>A house with pages, whose displays two sites may embed.</summary>
+/// <summary>An installation with pages, whose displays two sites may embed.</summary>
 public sealed class PagesHost() : HostFixture(StorageKind.Embedded)
 {
     protected override IEnumerable<KeyValuePair<string, string?>> Settings =>

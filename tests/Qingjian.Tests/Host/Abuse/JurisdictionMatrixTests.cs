@@ -13,12 +13,12 @@ using Xunit;
 
 namespace Qingjian.Tests.Host.Abuse;
 
-/// <summary>The released city, and one bare thing of every life in another of its counties.</summary>
+/// <summary>The released city, and one bare entity of every state machine in another of its counties.</summary>
 public sealed class CountiesHost() : ReleasedHost(StorageKind.Embedded)
 {
     private Task<Dictionary<string, string>>? born;
 
-    /// <summary>Ids of the bare things by the trail of their lives; without those that belong to the whole house.</summary>
+    /// <summary>Ids of the bare entities by the audit prefix of their state machines; without the installation-wide entities.</summary>
     internal Task<Dictionary<string, string>> Born => born ??= BearAll();
 
     private async Task<Dictionary<string, string>> BearAll()
@@ -39,8 +39,8 @@ public sealed class CountiesHost() : ReleasedHost(StorageKind.Embedded)
     }
 }
 
-/// <summary>Things of one county, asked for by its own people, the city above, the county beside, a township within, another enterprise and nobody. The
-/// endpoints are read from the running program, and what lies where from its tables.</summary>
+/// <summary>Entities of one county, requested by its own people, the city above, the neighbouring county, a township within, another enterprise and an
+/// anonymous caller. The endpoints are read from the running program, and the area of each entity from its tables.</summary>
 [Trait("run", "sweep")]
 public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutputHelper output) : IClassFixture<CountiesHost>, IDisposable
 {
@@ -49,7 +49,7 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
         Sibling = "611023",
         Township = "100";
 
-    /// <summary>What shows things of other counties on purpose, with the reason.</summary>
+    /// <summary>Endpoints that show entities of other counties on purpose, with the reason.</summary>
     private static readonly Dictionary<string, string> Across = new()
     {
         ["POST /api/evaluations"] = "an area above the caller's is narrowed to his own",
@@ -99,7 +99,7 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
             }
         }
 
-        // Only now those who may: what they do changes the things. They come with an old version, and leave printing to the tests of papers.
+        // Authorised callers come last, because their calls change the entities. They send an old version, and leave printing to the tests of papers.
         var reached = new List<Door>();
         foreach (var door in missing.Keys.Where(door => !Printed().IsMatch(door.Pattern)).OrderBy(door => (door.Writes, door.Method == "DELETE")))
         {
@@ -235,7 +235,7 @@ public sealed partial class JurisdictionMatrixTests(CountiesHost host, ITestOutp
             (said = (await line.ReadLineAsync(late.Token))!).ShouldMatch("""^(|event: heartbeat|data: \{"topic":"[a-z.-]+"\})$""");
     }
 
-    // For each address a thing that lies below it: one of the released data where there is one, else a bare one.
+    // For each address an entity below it: one of the released data where there is one, else a bare entity.
     private async Task<(Holdings, Dictionary<string, Held>)> Things()
     {
         var born = await host.Born;

@@ -9,7 +9,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Host.Backup;
 
-/// <summary>A library of backups, without a house.</summary>
+/// <summary>A library of backups, without an installation.</summary>
 public sealed class LibraryTests : IDisposable
 {
     private static readonly DateTimeOffset Noon = new(2026, 11, 18, 12, 0, 0, TimeSpan.FromHours(8));

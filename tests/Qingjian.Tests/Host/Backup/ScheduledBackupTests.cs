@@ -18,7 +18,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Host.Backup;
 
-/// <summary>Some weeks of a house that backs itself up, encrypted and into two places, as the page shows them.</summary>
+/// <summary>Some weeks of an installation that backs itself up, encrypted and into two places, as the page shows them.</summary>
 public abstract class ScheduledBackupTests(HostFixture host) : IDisposable
 {
     private const int FileBytes = 6_000_000;

@@ -16,7 +16,8 @@ using Xunit;
 
 namespace Qingjian.Tests.Host.Faults;
 
-/// <summary>P6: PostgreSQL cannot be reached. Loggers hear nothing, people a sentence, the program lives, and all goes on when the line is back.</summary>
+/// <summary>P6: PostgreSQL cannot be reached. Loggers get no answer, users get a message, the program keeps running, and all goes on when the connection is
+/// back.</summary>
 [Trait("run", "full")]
 public sealed class DatabaseCutTests(DatabaseCutTests.BehindRelay host, ITestOutputHelper output) : IClassFixture<DatabaseCutTests.BehindRelay>
 {

@@ -8,8 +8,8 @@ using Xunit;
 
 namespace Qingjian.Tests.Host.Secrecy;
 
-/// <summary>Marker words stand in an informant, in planned visits and in a sealed case. Every GET route and export is read, and only those find them who
-/// should. Routes whose duty a role lacks are left to <see cref="AccessMatrixTests"/>.</summary>
+/// <summary>Marker words are placed in an informant, in planned visits and in a sealed case. Every GET route and export is read, and only those find the
+/// markers who should. Routes whose permission a role lacks are left to <see cref="AccessMatrixTests"/>.</summary>
 [Trait("run", "sweep")]
 public sealed class MarkerTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
@@ -22,7 +22,7 @@ public sealed class MarkerTests(SqliteHost host) : IClassFixture<SqliteHost>
         ByClue = "从后门进厂",
         Day = "2026-11-27";
 
-    // The trail has a line for each act, and its keeper reads them all.
+    // The audit log has a record for each action, and the audit administrator reads them all.
     private static readonly string[] Trail = ["/api/audit", "/api/audit/export"];
 
     private static readonly Role[] Telling = [Role.GridWorker, Role.MonitoringEngineer, Role.Enterprise, Role.AuditAdministrator, Role.EnforcementLead];
@@ -281,7 +281,7 @@ public sealed class MarkerTests(SqliteHost host) : IClassFixture<SqliteHost>
         var beside = await lead.Read($"/api/complaints/{id}/beside");
         ids.AddRange([("complaints", id), ("clues", beside.GetProperty("clue").Id()), ("files", beside.Each("files", "id")[0])]);
 
-        // They are opened by an act with a reason, and by no reading.
+        // The informant's details are opened by an action with a reason, never by a mere read.
         var opened = (await lead.Take($"/api/complaints/{id}", "informant", new { reason = "联系举报人核实" }).Done()).ToString();
         opened.ShouldContain(Phone);
         markers.Add(new("the informant's name or telephone", [Name, Phone], (_, _) => false));

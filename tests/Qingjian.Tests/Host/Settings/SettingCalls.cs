@@ -20,7 +20,7 @@ internal static class SettingCalls
         return await admin.PutAsJsonAsync($"/api/settings/{form}", body);
     }
 
-    /// <summary>All that the settings and the audit trail show to somebody who reads the database.</summary>
+    /// <summary>All that the settings and the audit log show to somebody who reads the database.</summary>
     public static Task<string> InDatabase(this HostFixture host) =>
         host.InScope(async scope =>
         {

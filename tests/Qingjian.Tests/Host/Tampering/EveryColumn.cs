@@ -30,7 +30,7 @@ internal static class EveryColumn
         var rows = new List<Row>();
         foreach (var table in tables)
             rows.Add(await First(connection, table));
-        // The tables share their turns: a check costs more than a change.
+        // Each round changes a column in every table: a check costs more than a change.
         for (var turn = 0; rows.FindAll(row => turn < row.Columns.Count) is { Count: > 0 } changed; turn++)
         {
             foreach (var row in changed)

@@ -81,7 +81,7 @@ internal sealed class Flips(int seed)
         return new string(signs);
     }
 
-    // In place: the house holds the files of its log open.
+    // Overwrites in place: the program holds the files of its log open.
     private static void Overwrite(string path, byte[] bytes)
     {
         using var file = File.OpenHandle(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);

@@ -23,8 +23,8 @@ using Xunit;
 
 namespace Qingjian.Tests.Host.Tampering;
 
-/// <summary>One house with a sealed and amended record. A hundred bits are changed one by one, in files, rows, log, bundle and backup: each is found,
-/// and its place is named. The long form changes a thousand on each store.</summary>
+/// <summary>One installation with a sealed and amended record. A hundred bits are changed one by one, in files, rows, log, bundle and backup: each is found,
+/// and its place is named. The long run changes a thousand on each store.</summary>
 [Drives(typeof(RequestIntegrityCheck))]
 public abstract class TamperTests(HostFixture host)
 {

@@ -22,7 +22,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Host.Telemetry;
 
-/// <summary>A house that sends everything to a collector of the test.</summary>
+/// <summary>An installation that sends all its telemetry to a collector of the test.</summary>
 public sealed class WatchedHost() : HostFixture(StorageKind.Embedded), IDisposable
 {
     internal WebReceiver Collector { get; } = new() { Answer = (200, "") };

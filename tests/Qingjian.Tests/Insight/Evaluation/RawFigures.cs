@@ -16,7 +16,7 @@ using Case = Qingjian.Cases.Ordinary.Case;
 
 namespace Qingjian.Tests.Insight.Evaluation;
 
-/// <summary>The measures of the <see cref="WorkedQuarter"/>, worked out from the things themselves: without datasets, tallies or the ledger.</summary>
+/// <summary>The measures of the <see cref="WorkedQuarter"/>, worked out from the entities themselves: without datasets, tallies or the ledger.</summary>
 internal static class RawFigures
 {
     private static readonly DateOnly First = new(2026, 9, 1),

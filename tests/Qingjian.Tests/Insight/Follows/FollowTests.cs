@@ -60,7 +60,7 @@ public abstract partial class FollowTests(HostFixture host) : MessageScenes(host
         letter.Body.ShouldContain("排放高于限值");
         letter.Body.ShouldContain($"https://env.example.test/public/sources/{scene.EnterpriseId}");
 
-        // Nobody in the house learns who follows.
+        // No other user learns who follows.
         using var administrator = await Host.As(Role.SystemAdministrator);
         using var auditor = await Host.As(Role.AuditAdministrator);
         (await administrator.GetStringAsync("/api/messages/records?size=100")).ShouldNotContain("somebody@example.test");

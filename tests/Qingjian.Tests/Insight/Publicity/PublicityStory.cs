@@ -17,7 +17,7 @@ namespace Qingjian.Tests.Insight.Publicity;
 /// <summary>What happens to a case in public, as the pages do it.</summary>
 internal static class PublicityStory
 {
-    /// <summary>Takes an act on the thing at a path in its present version, and lets every listener hear of it.</summary>
+    /// <summary>Takes an action on the entity at a path in its present version, and delivers the events to every handler.</summary>
     public static async Task Take(this CaseStory story, HttpClient who, string thing, string act, object? body = null)
     {
         await story.Send(who, thing, act, body).Done();
@@ -53,7 +53,7 @@ internal static class PublicityStory
         return await anybody.Read($"/api/public/{path}");
     }
 
-    /// <summary>When the thing at a path is due in somebody's inbox; fails where it does not lie there.</summary>
+    /// <summary>When the entity at a path is due in somebody's inbox; fails where it is not in that inbox.</summary>
     public static async Task<string> DueFor(this string thing, HttpClient who, string kind) =>
         (await who.Read($"/api/inbox?size=200&kind={kind}"))
             .Rows()
@@ -63,7 +63,7 @@ internal static class PublicityStory
             .ToOffset(TimeSpan.FromHours(8))
             .ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture);
 
-    /// <summary>Addresses of the things of one kind that the page of the case names, oldest first.</summary>
+    /// <summary>Addresses of the entities of one kind that the page of the case names, oldest first.</summary>
     public static async Task<List<string>> Things(this CaseStory story, string kind) =>
         [
             .. (await story.Legal.Read($"/api/case-publicity/{story.Case}"))
@@ -124,7 +124,7 @@ internal static class PublicityStory
         (await story.Read(story.Leader))["case"]!["state"]!.GetValue<string>().ShouldBe("closed");
     }
 
-    /// <summary>The fact by which the cases tell that a decision no longer stands, on a day of 2026.</summary>
+    /// <summary>The event by which the Cases module publishes that a decision no longer stands, on a day of 2026.</summary>
     public static async Task Falls(this CaseStory story, int month, int day, string how)
     {
         story.Day(month, day);
@@ -157,7 +157,7 @@ internal static class PublicityStory
         await story.Heard();
     }
 
-    /// <summary>The house looks at its publications and notices, as it does every ten minutes.</summary>
+    /// <summary>The program checks its publications and notices, as it does every ten minutes.</summary>
     public static async Task Sweep(this CaseStory story, int year, int month, int day, int hour = 10)
     {
         story.Host.Clock.SetBeijing(year, month, day, hour);

@@ -182,7 +182,7 @@ public abstract class ReportTests(HostFixture host)
         (await Read(writer, Id(after))).GetProperty("sections")[0].GetProperty("text").GetString().ShouldBe("已核实。");
         host.Clock.SetBeijing(2026, 11, 18, 10);
 
-        // With settings of its own: the house's job runs by itself and knows of no area.
+        // With settings of its own: the installation's job runs by itself and knows of no area.
         Task<bool> DraftDue() =>
             host.InScope(async services =>
             {

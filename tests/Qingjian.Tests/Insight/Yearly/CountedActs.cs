@@ -8,7 +8,7 @@ internal static class CountedActs
 {
     private static readonly string[] Measures = ["sealing", "impounding", "late-fee", "court", "review", "review-returned", "crime", "crime-received"];
 
-    /// <summary>The measures that count the case of the story, or the thing at an address, once for each row and with spaces between them.</summary>
+    /// <summary>The measures that count the case of the story, or the entity at an address, once for each row and with spaces between them.</summary>
     public static async Task<string> ActsCounted(this CaseStory story, string? address = null)
     {
         var counted = new List<string>();

@@ -154,7 +154,7 @@ public abstract class CampaignTests(HostFixture host)
 
         async Task<JsonElement> Finding(HttpClient who) => (await who.Read($"{at}/board")).GetProperty("problems").EnumerateArray().ShouldHaveSingleItem();
 
-        // The list of points and the enterprise's time line tell the same.
+        // The list of points and the enterprise's history agree.
         async Task<bool> Knows(HttpClient who)
         {
             var listed = (await who.Read($"/api/campaign-points?campaignId={id}")).Each("items", "id").Contains(works.Id());

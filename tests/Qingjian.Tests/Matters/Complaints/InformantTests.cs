@@ -68,7 +68,7 @@ public abstract class InformantTests(HostFixture host)
         using var wang = await scene.Officer(scene.Wang, "王执法");
         var (code, id) = await Send(stranger, lead, "河边", "有味", "孙满仓");
         await lead.Take($"/api/complaints/{id}", "accept", new { matter = "有味", enterpriseId = scene.EnterpriseId }).Done();
-        // What is known of stored texts holds for the whole process, so each store has a door of its own.
+        // What is known of stored texts holds for the whole process, so each store uses a flat number of its own.
         var store = host.Services.GetRequiredService<MainDatabase>();
         var door = store.Kind == StorageKind.Embedded ? "602室" : "703室";
         var (text, place) = ($"砂场扬尘，孙满仓路过看见，家住梧桐巷41号2单元{door}，回13955506789。", $"梧桐巷41号2单元{door}对面的砂场");
@@ -321,7 +321,7 @@ public abstract class InformantTests(HostFixture host)
         }
     }
 
-    // No page, list, export, bundle or line of the trail shows one of the words, and no search finds anything by them.
+    // No page, list, export, bundle or audit record shows one of the words, and no search finds anything by them.
     private async Task Unseen(string[] words, string complaint, params string[] more)
     {
         using var lead = await host.As(Role.EnforcementLead);

@@ -12,7 +12,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Matters.Corrections;
 
-/// <summary>The slips of an office, each put right through the routes that the page calls.</summary>
+/// <summary>The entry mistakes of an office, each corrected through the routes that the page calls.</summary>
 [Drives(typeof(AskCorrection), typeof(ApproveCorrection), typeof(RefuseCorrection), typeof(DoubleEntries), typeof(CorrectionSettings))]
 public abstract class SlipTests(HostFixture host)
 {
@@ -151,7 +151,7 @@ public abstract class SlipTests(HostFixture host)
         (await it.Lead.Preview(task, ("secondPersonId", it.Scene.Expired)).Code()).ShouldBe("correction-value");
         (await it.Lead.Preview(task, ("visitOn", "2026-11-17")).Code()).ShouldBe("visit-past");
 
-        // His own slip of a moment ago needs nobody else.
+        // Correcting his own mistake of a moment ago needs nobody else.
         (await it.Lead.Correct(task, ("visitOn", "2026-11-25"), ("leadPersonId", it.Scene.Li), ("secondPersonId", it.Scene.Wang)).Done())
             .Text("state")
             .ShouldBe("done");

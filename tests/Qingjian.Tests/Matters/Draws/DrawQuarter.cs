@@ -20,7 +20,7 @@ using Shouldly;
 
 namespace Qingjian.Tests.Matters.Draws;
 
-/// <summary>A county with five inspectors lives through a draw, day by day. One act is one button of the pages, however many things it moves.</summary>
+/// <summary>A county with five inspectors works through a draw, day by day. One action is one button of the pages, however many entities it changes.</summary>
 internal sealed class DrawQuarter(HostFixture host)
 {
     /// <summary>The first working day after the draw: a Saturday that makes up for a holiday.</summary>

@@ -27,7 +27,7 @@ internal sealed class TestPhone(HttpClient officer, ECDsa key, JsonElement enrol
 
     public string Sign(string text) => Convert.ToBase64String(key.SignData(Encoding.UTF8.GetBytes(text), HashAlgorithmName.SHA256));
 
-    /// <summary>For the house, in base64.</summary>
+    /// <summary>Wraps a secret for the server, in base64.</summary>
     public string Wrap(byte[] secret)
     {
         using var installation = RSA.Create();

@@ -12,7 +12,7 @@ public sealed class ExperienceTests
     private static readonly HitBehind Grave = new("P07", "多因子同步", 0.8m, "a"),
         Idle = new("P02", "恒值", 0.6m, "b");
 
-    // Ten routine visits of the industry found one thing: the area (0.5 + 1) / 20 = 0.075, the industry (0.75 + 1) / 20 = 0.0875.
+    // Ten routine visits of the industry had one finding: the area (0.5 + 1) / 20 = 0.075, the industry (0.75 + 1) / 20 = 0.0875.
     private static readonly Experience Known = new(
         Rule,
         [

@@ -10,7 +10,7 @@ public sealed class TrackReadingTests
     private static readonly DateTimeOffset Start = new(2026, 11, 18, 10, 0, 0, TimeSpan.FromHours(8));
     private static readonly Fence Plant = new(109.94, 33.87, 300, false);
 
-    // A degree of latitude is 111,195 m on the house's sphere.
+    // A degree of latitude is 111,195 m on the sphere that the program uses.
     private static TrackPoint At(int seconds, double metresNorth, double accuracy = 10, bool resumed = false) =>
         new(Start.AddSeconds(seconds), Plant.Longitude, Plant.Latitude + metresNorth / 111_195, accuracy, resumed);
 

@@ -4,7 +4,7 @@ using Shouldly;
 
 namespace Qingjian.Tests.Matters.WholeQuarter;
 
-/// <summary>Complaints with a slip: what is typed wrong, when it is noticed, and how it is put right.</summary>
+/// <summary>Complaints with an entry mistake: what is typed wrong, when it is noticed, and how it is corrected.</summary>
 internal sealed class ComplaintSlips(Office office, ComplaintWork work, VisitWork visits)
 {
     private Ledger Ledger => office.Ledger;

@@ -27,7 +27,7 @@ internal sealed class ComplaintWork(Office office)
             Due = Office.At(office.After(7), 17),
         };
 
-    /// <summary>One without a slip. Two are never answered and one too late; the others take the usual ways.</summary>
+    /// <summary>A complaint without an entry mistake. Two are never answered and one too late; the others take the usual courses.</summary>
     public async Task Usual(int n)
     {
         var one =

@@ -4,7 +4,7 @@ namespace Qingjian.Tests.Matters.WholeQuarter;
 
 internal sealed record Firm(string Id, string Name);
 
-/// <summary>A complaint as it truly is. A slip is a copy with another value, which is typed in its place.</summary>
+/// <summary>A complaint as it truly is. An entry mistake is a copy with another value, which is typed in its place.</summary>
 internal sealed record TrueComplaint
 {
     public string Id { get; set; } = "";
@@ -49,7 +49,7 @@ internal sealed class TrueVisit(string id, string source, Firm? firm, DateOnly o
     public TrueClue? Clue { get; set; }
     public bool Finds { get; init; }
 
-    /// <summary>Name of the second officer, where a slip was about him.</summary>
+    /// <summary>Name of the second officer, where an entry mistake was about him.</summary>
     public string? Second { get; set; }
 
     /// <summary>Its officers never go.</summary>
@@ -115,13 +115,13 @@ internal sealed class Ledger
     public List<TrueVisit> Visits { get; } = [];
     public List<TrueProblem> Problems { get; } = [];
 
-    /// <summary>Ids of things that bear a wrong day which nobody has noticed yet. The program cannot know better.</summary>
+    /// <summary>Ids of entities that bear a wrong day which nobody has noticed yet. The program cannot know better.</summary>
     public HashSet<string> Misdated { get; } = [];
 
-    /// <summary>The firms that were meant or named in a slip.</summary>
+    /// <summary>The firms that were meant or named in an entry mistake.</summary>
     public HashSet<Firm> Touched { get; } = [];
 
-    /// <summary>Words of the one search, and whether they are to find a thing that was corrected or withdrawn.</summary>
+    /// <summary>Terms for the global search, and whether they are to find an entity that was corrected or withdrawn.</summary>
     public List<(string Words, string Id, bool Found)> Sought { get; } = [];
 
     /// <summary>Ids of what still waits although its time is over.</summary>

@@ -16,8 +16,8 @@ namespace Qingjian.Tests.Matters.WholeQuarter;
 
 internal sealed record Colleague(string Id, string Name, HttpClient Client);
 
-/// <summary>A county's branch of eight people: a leader, a head of the team, a clerk and five officers. They call what the pages call, and keep a diary.
-/// One act is one button, however many things it moves.</summary>
+/// <summary>A county's branch of eight people: a leader, a head of the team, a clerk and five officers. They call what the pages call, and keep a diary. One
+/// action is one button, however many entities it changes.</summary>
 internal sealed class Office(HostFixture host)
 {
     public const string County = "611002";
@@ -46,7 +46,7 @@ internal sealed class Office(HostFixture host)
 
     public Dictionary<string, int> Acts { get; } = [];
 
-    /// <summary>Forms in which a slip can be made: entries, dispatches and replies.</summary>
+    /// <summary>Forms in which an entry mistake can be made: entries, dispatches and replies.</summary>
     public int Entries { get; set; }
     public List<string> Slips { get; } = [];
 
@@ -109,7 +109,7 @@ internal sealed class Office(HostFixture host)
             await Try(line.Do);
     }
 
-    /// <summary>Whether the next thing gets a slip. None is begun that would still be unnoticed when the books are compared.</summary>
+    /// <summary>Whether the next entity gets an entry mistake. No mistake is made that would still be unnoticed when the books are compared.</summary>
     public bool IsSlipDue(int entities, int slips, int every) => slips * every <= entities && !(Today <= Middle && Middle < After(3));
 
     public async Task Try(Func<Task> work)
@@ -153,7 +153,7 @@ internal sealed class Office(HostFixture host)
         return who.Take(thing, act, body).Done();
     }
 
-    /// <summary>Ticks rows, learns that all can, and acts.</summary>
+    /// <summary>Ticks rows, checks that all allow the action, and takes it.</summary>
     public async Task TakeMany(HttpClient who, string type, string act, List<string> ids, object? body = null)
     {
         if (ids.Count == 0)

@@ -3,7 +3,7 @@ using Shouldly;
 
 namespace Qingjian.Tests.Matters.WholeQuarter;
 
-/// <summary>The list of problems, from 列入 to 销号, with and without slips.</summary>
+/// <summary>The list of problems, from 列入 to 销号, with and without entry mistakes.</summary>
 internal sealed class ProblemWork(Office office)
 {
     private static readonly string[] Matters = ["料场未封闭", "危废间没有标识", "雨污管网混接", "喷漆房活性炭久未更换"];
@@ -25,7 +25,7 @@ internal sealed class ProblemWork(Office office)
         };
     }
 
-    /// <summary>One without a slip. Two are never mended, and some get more time.</summary>
+    /// <summary>A problem without an entry mistake. Two are never rectified, and some get more time.</summary>
     public async Task Usual(int n)
     {
         var one = Found(ofFirm: n % 3 != 1);

@@ -49,7 +49,7 @@ internal sealed class VisitWork(Office office, ProblemWork problems)
         await SendDrawn();
     }
 
-    /// <summary>A routine check without a slip. The first is forgotten by its officers.</summary>
+    /// <summary>A routine check without an entry mistake. The first is forgotten by its officers.</summary>
     public Task Usual(int n) => Check(Unchecked(), office.After(2), forgotten: n == 0);
 
     /// <summary>Each leading officer accepts all that waits for him.</summary>

@@ -10,8 +10,8 @@ using Xunit;
 
 namespace Qingjian.Tests.Matters.WholeQuarter;
 
-/// <summary>A county of eight people lives through a quarter, day by day, and makes a slip in one entry of twenty. The short size has a tenth of the
-/// matters and every kind of slip.</summary>
+/// <summary>A county of eight people works through a quarter, day by day, and makes a mistake in one entry of twenty. The short size has a tenth of the matters
+/// and every kind of mistake.</summary>
 [Trait("run", "long")]
 public abstract class WholeQuarterTests(HostFixture host, ITestOutputHelper output)
 {
@@ -78,7 +78,7 @@ public abstract class WholeQuarterTests(HostFixture host, ITestOutputHelper outp
         (published.Check().Right, published.Picks.Count).ShouldBe((true, Drawn));
     }
 
-    // Enters the things of one kind up to a share of all. Every so many bear a slip, of each kind in turn.
+    // Enters the entities of one kind up to a share of all. Every so many bear an entry mistake, of each kind in rotation.
     private static Func<double, Task> Arrivals<T>(Office office, int all, int every, Func<int, Task> usual, Func<T> entity, Func<T, Task>[] slips)
     {
         var (made, slipped) = (0, 0);

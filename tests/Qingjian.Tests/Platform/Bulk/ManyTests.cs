@@ -21,7 +21,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Bulk;
 
-/// <summary>One act on many things: who can is known before, and each thing is treated as if it had been taken alone.</summary>
+/// <summary>One action on many entities: which of them allow it is known beforehand, and each entity is treated as if it had been taken alone.</summary>
 [Drives(typeof(CheckBulkAction), typeof(RunBulkAction))]
 public abstract class ManyTests(HostFixture host)
 {

@@ -9,7 +9,7 @@ using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Tests.Platform.Cluster;
 
-/// <summary>The plumbing alone as a program of a cluster, with a folder of its own and a job of the house that counts its runs.</summary>
+/// <summary>The infrastructure alone as a process of a cluster, with a folder of its own and an installation-wide job that counts its runs.</summary>
 internal sealed class BareProgram : IAsyncDisposable
 {
     private readonly IHost host;
@@ -47,7 +47,7 @@ internal sealed class BareProgram : IAsyncDisposable
     public async Task Start()
     {
         await using var turn = await host.Services.TakeTurnToStart(_ => { }, default);
-        // The tables of a whole house would be those of a newer version to it.
+        // This bare program would take the tables of a full installation for those of a newer version.
         if (!await Get<MainDatabase>().HasTable("platform_migration", default))
             await Get<Migrations>().Run(default);
         await host.Services.JoinInstallation(_ => { }, default);

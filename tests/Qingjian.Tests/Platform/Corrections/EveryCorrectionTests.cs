@@ -12,18 +12,19 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Corrections;
 
-/// <summary>Every state machine of the running program says how a slip in it is put right, and what it declares works.</summary>
+/// <summary>Every state machine of the running program declares how an entry mistake in its entity is corrected, and what it declares works.</summary>
 [Trait("run", "quick")]
 public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<SqliteHost>, IDisposable
 {
-    /// <summary>Their rules need what a bare thing lacks: its handlers, author, case or paper. Their declarations are checked all the same.</summary>
+    /// <summary>The rules of these kinds need what a bare entity lacks: its handlers, author, case or paper. Their declarations are checked all the
+    /// same.</summary>
     private static readonly string[] NotBare =
     [
         .. "preservation seizure crime-transfer detention-transfer referral transfer-demand damage-claim".Split(' '),
         .. "case spot-penalty oversight station-audit blind-round improvement site-order phone-service".Split(' '),
     ];
 
-    /// <summary>The first query of each kind takes its time, so the short run drives these, of different rooms, and the long run all.</summary>
+    /// <summary>The first query of each kind is slow, so the short run tests these kinds, of different modules, and the long run all.</summary>
     private static readonly string[] Always = ["lesson", "linked-measure", "survey", "third-party"];
 
     /// <summary>Texts that have a form of their own, which any words do not meet.</summary>
@@ -131,7 +132,7 @@ public sealed class EveryCorrectionTests(SqliteHost host) : IClassFixture<Sqlite
 
     private static string Corrected(string? key) => key == "creditCode" ? "91611002MA0000001F" : "更正后的内容";
 
-    // Texts that later acts fill in are there, and the rules across fields hold.
+    // Texts that later actions fill in are there, and the rules across fields hold.
     private static void Fill<T>(T bare, List<CorrectedField<T>> texts)
     {
         texts.ForEach(field => field.Property!.SetValue(bare, "原来的内容"));

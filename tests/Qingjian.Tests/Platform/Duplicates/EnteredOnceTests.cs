@@ -14,7 +14,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Duplicates;
 
-/// <summary>The same thing is sent several times at the same moment, by one person or by several.</summary>
+/// <summary>The same entry is sent several times at the same moment, by one person or by several.</summary>
 public abstract class EnteredOnceTests(HostFixture host)
 {
     private const int Rounds = 5,

@@ -11,7 +11,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Events;
 
-/// <summary>A fact that fails is told again until it is heard, holds up no other, and the operator sees it.</summary>
+/// <summary>An event whose handler fails is delivered again until it is handled, holds up no other event, and is shown to the operator.</summary>
 [Drives(typeof(PendingEvents))]
 public abstract class WaitingFactTests(HostFixture host)
 {

@@ -81,7 +81,7 @@ public sealed class EvidenceInstallation : IDisposable
         Microsoft.Data.Sqlite.SqliteConnection.ClearPool(pooled);
     }
 
-    /// <summary>One act that enters this many entries.</summary>
+    /// <summary>One action that adds this many entries to the evidence log.</summary>
     public Task Commit(int entries, string type = "case.step", string? objectId = null) =>
         InScope(async db =>
         {

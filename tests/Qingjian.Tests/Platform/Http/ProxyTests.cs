@@ -15,7 +15,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Http;
 
-/// <summary>A house behind a proxy that ends TLS. The test stands for the proxy: it speaks from the machine itself.</summary>
+/// <summary>An installation behind a proxy that terminates TLS. The test plays the proxy: it calls from the same machine.</summary>
 [Trait("run", "quick")]
 public sealed class ProxyTests(SqliteHost host) : IClassFixture<SqliteHost>
 {

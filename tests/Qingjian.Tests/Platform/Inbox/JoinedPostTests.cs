@@ -133,7 +133,7 @@ public sealed class JoinedPostsOnSqlite(SqliteHost host) : IClassFixture<SqliteH
         await scene.Accepted(lead, wang, await scene.TaskFor(lead, (await scene.ClueFromExceedance(lead)).Id()));
         await host.DeliverEvents();
 
-        // A reviewer may not know of a planned visit, and every post has the duty of the route.
+        // A reviewer may not know of a planned visit, and every post has the permission that the route requires.
         using var head = await host.InBrowser(await Holding(NewId.Make(), (Role.CaseReviewer, City), (Role.BureauLeader, City)));
         var rows = (await head.Read("/api/workbench/signing")).GetProperty("rows").EnumerateArray();
         var row = rows.Single(each => each.GetProperty("item").Text("type") == "countersignature");

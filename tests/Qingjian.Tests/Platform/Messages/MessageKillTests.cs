@@ -9,7 +9,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Messages;
 
-/// <summary>The real program, killed between the commit of an act and the sending of its message.</summary>
+/// <summary>The real program, killed between the commit of an action and the sending of its message.</summary>
 [Trait("run", "long")]
 public sealed class MessageKillTests : IDisposable
 {
@@ -50,7 +50,7 @@ public sealed class MessageKillTests : IDisposable
             await db.Commit(new AuditRecord("test.notice", "order", "1", "测试").Publish(new OutsideNotice("order.issued", "red", "督-1", "611002", null, [])), default);
             return 0;
         });
-        // Gone right after the commit: nobody has heard the fact yet.
+        // Killed right after the commit: no handler has received the event yet.
         await installation.Stop(crash: true);
 
         using (var program = Start())

@@ -46,7 +46,7 @@ public abstract class WeComAppTests(HostFixture host) : MessageScenes(host)
         message.GetProperty("agentid").GetInt32().ShouldBe(1000002);
         message.GetProperty("text").GetProperty("content").GetString()!.ShouldEndWith("\nhttps://bureau.example.test/orders/1");
 
-        // The token is kept, and the desk of accounts may take the account away.
+        // The token is reused, and the administrator of accounts may take the account away.
         await Tell(Order("微-2"));
         web.Calls.Count.ShouldBe(3);
         using var desk = await Host.As(Role.SecurityAdministrator, "61");

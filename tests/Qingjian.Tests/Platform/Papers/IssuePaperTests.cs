@@ -17,11 +17,11 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Papers;
 
-/// <summary>An act of any room issues a paper with one call, once the law has a row for it.</summary>
+/// <summary>An action of any module issues a paper with one call, once the law has a row for that paper.</summary>
 [Trait("run", "quick")]
 public sealed class IssuePaperTests(IssuePaperTests.LendingHost host) : IClassFixture<IssuePaperTests.LendingHost>
 {
-    /// <summary>A house whose own rules know one more paper: the slip for a lent instrument.</summary>
+    /// <summary>An installation whose own rules know one more paper: the receipt for a lent instrument.</summary>
     public sealed class LendingHost() : HostFixture(StorageKind.Embedded)
     {
         protected override IEnumerable<KeyValuePair<string, string?>> Settings

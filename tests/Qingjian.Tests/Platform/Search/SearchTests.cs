@@ -21,7 +21,7 @@ public abstract class SearchTests(HostFixture host)
     // They are opened from their sampler and from 案由库.
     private static readonly string[] WithoutList = ["sample", "cause-draft"];
 
-    // Whoever reads these reads the main list of their things, which is asked in their place.
+    // Whoever reads these lists also reads the main list of their entities, which is queried in their place.
     private static readonly string[] Secondary = ["/api/outreach", "/api/clue-transfers"];
 
     [Fact]

@@ -13,8 +13,8 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Secrets;
 
-/// <summary>Looks for planted secrets wherever the house lets something out. Exports and public pages are read from the program, so a new one is
-/// searched by itself.</summary>
+/// <summary>Looks for planted secrets in every output of the program. Exports and public pages are read from the program, so a new one is searched
+/// automatically.</summary>
 [Trait("run", "sweep")]
 public sealed class MarkerSecretTests(MarkerSecretTests.Listened host) : IClassFixture<MarkerSecretTests.Listened>
 {
@@ -78,7 +78,7 @@ public sealed class MarkerSecretTests(MarkerSecretTests.Listened host) : IClassF
         seen.Distinct().ShouldBe([$"{Planted.LoggerPassword} in raw packets", $"{Planted.WrongLoggerPassword} in raw packets"], ignoreOrder: true);
     }
 
-    // The house holds its locks open.
+    // The program holds its lock files open.
     private static bool IsReadable(string file) => Path.GetFileName(file) != "in-use" && new FileInfo(file).Length > 0;
 
     private async Task<List<(string Where, string Text)>> Answers(Planted planted)

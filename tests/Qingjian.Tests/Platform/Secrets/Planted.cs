@@ -17,7 +17,7 @@ using GatewayHosts = Qingjian.Tests.Monitoring.Ingestion.Gateway.GatewayHosts;
 
 namespace Qingjian.Tests.Platform.Secrets;
 
-/// <summary>Marker secrets, entered once into a house by the ways that people and loggers take, rightly and wrongly.</summary>
+/// <summary>Marker secrets, entered once into an installation by the routes that people and loggers use, rightly and wrongly.</summary>
 internal sealed class Planted(HostFixture host)
 {
     public const string Witness = "11010519491231002X",
@@ -34,7 +34,7 @@ internal sealed class Planted(HostFixture host)
     public List<string> Markers { get; } =
     [Witness, Citizen, Informant, InformantPhone, LoggerPassword, WrongLoggerPassword, ImportedPassword, Visitors.Password, WrongPassword];
 
-    /// <summary>What the house answered to wrong requests that held markers.</summary>
+    /// <summary>The program's answers to wrong requests that held markers.</summary>
     public List<string> Refusals { get; } = [];
     public string Record { get; private set; } = "";
     public string Penalty { get; private set; } = "";

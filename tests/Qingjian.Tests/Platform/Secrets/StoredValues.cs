@@ -9,7 +9,7 @@ using Shouldly;
 
 namespace Qingjian.Tests.Platform.Secrets;
 
-/// <summary>The house's database as somebody sees it who has no key.</summary>
+/// <summary>The main database as somebody sees it who has no key.</summary>
 internal static class StoredValues
 {
     /// <summary>Every text and blob that is not empty, with table and column.</summary>

@@ -13,10 +13,11 @@ namespace Qingjian.Tests.Platform.Storage;
 [Trait("run", "full")]
 public sealed class CommitTests(SqliteHost host) : IClassFixture<SqliteHost>
 {
-    /// <summary>A fact nobody listens to.</summary>
+    /// <summary>An event without a handler.</summary>
     private sealed record Heard(int Turn);
 
-    /// <summary>Each commit looks through everything the context holds: what it wrote for the trail, the log and the outbox must not stay there.</summary>
+    /// <summary>Each commit looks through everything the context holds: the rows it wrote for the audit log, the evidence log and the outbox must not stay
+    /// there.</summary>
     [Fact]
     public async Task A_context_that_commits_many_times_holds_only_the_rows_of_its_module()
     {

@@ -10,7 +10,7 @@ using Case = Qingjian.Cases.Ordinary.Case;
 
 namespace Qingjian.Tests.Platform.Storage;
 
-/// <summary>SQLite plans a query alike in an empty house and in one of ten years, so what would be slow there shows here.</summary>
+/// <summary>SQLite plans a query alike in an empty database and in one of ten years, so what would be slow there shows here.</summary>
 [Trait("run", "quick")]
 public sealed class QueryPlanTests(SqliteHost host) : IClassFixture<SqliteHost>
 {

@@ -36,7 +36,7 @@ public abstract class SharedPrefixTests(HostFixture host)
         var atOnce = await Task.WhenAll(NewTask(first), NewTask(second), NewTask(first), NewTask(second));
         atOnce.ShouldBe(Enumerable.Range(6, 4).Select(ordinal => $"商环任务〔2026〕{ordinal}号"), ignoreOrder: true);
 
-        // One act may number things of both before it stores any.
+        // One action may number entities of both kinds before it stores any.
         var inOneAct = await host.InScope(async all =>
         {
             var db = all.GetRequiredService<MattersDb>();

@@ -26,8 +26,8 @@ using Xunit;
 
 namespace Qingjian.Tests.Platform.Workflows;
 
-/// <summary>The same situation gets the same refusal, whatever the thing and the act: one thing of each kind in each of its states, and every declared act
-/// asked of it over its route. Read from the running program, so a new life is among them by itself.</summary>
+/// <summary>The same situation gets the same refusal, whatever the entity and the action: one entity of each kind in each of its states, and every declared
+/// action requested on it over its route. Read from the running program, so a new state machine is included automatically.</summary>
 [Trait("run", "full")]
 public sealed class EveryStateMachineTests(SqliteHost host) : IClassFixture<SqliteHost>, IDisposable
 {
@@ -226,8 +226,8 @@ public sealed class EveryStateMachineTests(SqliteHost host) : IClassFixture<Sqli
                     .Any(row => row.IsAllowedFor(entity));
                 if (!open)
                 {
-                    // Acts times states grow with the square: the short run asks an act in the first state that forbids it, and in every third;
-                    // from an older page it asks in the first only.
+                    // Actions times states grow quadratically: the short run requests an action in the first state that forbids it, and in every third; from an
+                    // older page it does so in the first only.
                     if (closed[place]++ > 0 && !Campaign.IsLong && (place + turn) % 3 != 0)
                         continue;
                     // An officer who is not of its crew does not find a planned visit.

@@ -103,7 +103,7 @@ public abstract partial class CameraTests(HostFixture host) : IAsyncLifetime
         await Allowed(async scope =>
         {
             await scope.GetRequiredService<ICameras>().Want("alarm-1", outlet, default);
-            // The house itself may have taken one up already.
+            // The program itself may have begun taking a picture already.
             for (var left = 600; left > 0 && !kept.Exists(picture => picture.Text("fileId").Length > 0); left--)
             {
                 await scope.GetRequiredService<TakePictures>().Run(default);
@@ -127,7 +127,7 @@ public abstract partial class CameraTests(HostFixture host) : IAsyncLifetime
         return (state.Text("fault"), state.GetProperty("since").GetDateTimeOffset().ToOffset(TimeSpan.FromHours(8)).ToString("yyyy-MM-dd"));
     }
 
-    // Only while a test looks may the house call this machine.
+    // The program may call this machine only while a test is watching.
     private async Task Allowed(Func<IServiceProvider, Task> work)
     {
         var options = host.Services.GetRequiredService<IOptions<CameraOptions>>().Value;

@@ -55,7 +55,7 @@ public abstract class UndoImportTests(HostFixture host)
         kinds.Except(samples.All.Keys).ShouldBeEmpty("Each kind needs a sample in ImportSamples.");
         ruled.Except(await Tables()).ShouldBeEmpty();
         var (before, faults) = (await Stored(), new List<string>());
-        // The scene puts some rows in place without their acts.
+        // The scene inserts some rows directly, without their actions.
         var seeded = await Faults();
         foreach (var kind in kinds)
         {
@@ -389,7 +389,7 @@ public abstract class UndoImportTests(HostFixture host)
         return database.Rows(text, row => row.GetString(0), default);
     }
 
-    // Every row of the rooms and of the inbox in clear, without what counts or dates its writes. Rows that wait for their import are none of them.
+    // Every row of the modules and of the inbox in clear, without the columns that count or date its writes. Rows that wait for their import are left out.
     private async Task<HashSet<string>> Stored()
     {
         await host.DeliverEvents();

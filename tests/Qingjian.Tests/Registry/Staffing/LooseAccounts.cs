@@ -8,7 +8,7 @@ namespace Qingjian.Tests.Registry.Staffing;
 
 internal static class LooseAccounts
 {
-    /// <summary>Joins the account that acts under an id of its own to a registered person, as the security administrator does.</summary>
+    /// <summary>Joins the account that works under an id of its own to a registered person, as the security administrator does.</summary>
     public static Task Join(this HostFixture host, string looseId, string personId) => Ask(host, looseId, personId).Done();
 
     /// <summary>Asks, as the pages do, to take back the joining of a person's account.</summary>

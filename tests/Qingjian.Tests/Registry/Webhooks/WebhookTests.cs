@@ -23,7 +23,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Registry.Webhooks;
 
-/// <summary>Every address here is a listener of the test. Each fact has a county of its own, and what it subscribed ends with it.</summary>
+/// <summary>Every address here is an HTTP listener of the test. Each test has a county of its own, and its subscriptions end with it.</summary>
 [Drives(
     typeof(RevokeApiKey),
     typeof(AddWebhook),
@@ -469,7 +469,7 @@ public sealed class WebhookSignatureTests
             .ShouldBe("v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
 }
 
-/// <summary>A house that may call 127.0.0.1 and no other inner address.</summary>
+/// <summary>An installation that may call 127.0.0.1 and no other internal address.</summary>
 public abstract class ListingHost(StorageKind kind) : HostFixture(kind)
 {
     protected override IEnumerable<KeyValuePair<string, string?>> Settings => [new("Webhooks:Networks", "127.0.0.1"), new("Webhooks:AnswerSeconds", "30")];

@@ -52,10 +52,8 @@ export class Notebook {
     if (more.length > 0) this.notes.value = [...this.notes.value, ...more]
   }
 
-  /**
-   * Adds a note, made when its turn comes and so of all notes before it; undefined adds none.
-   * `along` is written in the same transaction, and `guard` says what a full phone does about it.
-   */
+  /** Adds a note, made when the queue reaches it and so from all notes before it; undefined adds none. `along` is written in the same transaction, and `guard`
+   * says what a full phone does about the note. */
   add(make: () => Said | undefined, along?: () => Promise<unknown>, guard = asNote): Promise<void> {
     const turn = async () => {
       await this.catchUp()
@@ -87,7 +85,7 @@ export class Notebook {
     this.setting = setting
   }
 
-  /** Everything that was asked to be noted has had its turn. */
+  /** Settles when every queued note has been processed. */
   settled() { return this.queue }
 
   /** Changes fields of the record; those that stay the same leave no note. */
@@ -99,7 +97,7 @@ export class Notebook {
     })
   }
 
-  /** A change that depends on the answer so far is given as a function, which is called when its turn comes. */
+  /** A change that depends on the answer so far is given as a function, which is called when the queue reaches it. */
   answer(itemId: string, change: Partial<FormAnswer> | ((before: FormAnswer) => Partial<FormAnswer>)) {
     return this.add(() => {
       const before = this.visit.content.answers.find(one => one.itemId === itemId) ?? { itemId, answer: '', note: '' }
@@ -125,7 +123,7 @@ export function openNotebook(id: string) {
   return opened.get(id)!
 }
 
-/** The notebook's own key is wrapped twice: for this vault, and for the house, which can so open what a locked-out phone still holds. */
+/** The notebook's own key is wrapped twice: for this vault, and for the server, which can thus open what a locked-out phone still holds. */
 export async function emptyNotebook(id: string, setting: Setting, writes: boolean) {
   const [{ job }, secret, me] = [setting, random(32), phone.value!]
   const key = await wrapped(secret)

@@ -12,7 +12,7 @@ type Stamp = 'n' | 'prev' | 'at' | 'clock' | 'fix'
 /** What a note says, without its place in the chain and its clocks. */
 export type Said = Partial<Omit<Schemas['FieldNote'], Stamp | 'write'>> & { write?: Partial<Content> }
 
-/** One thing done on site, as the server reads it. */
+/** One step taken on site, as the server reads it. */
 export type Note = Pick<Schemas['FieldNote'], Stamp> & Said
 
 export type Exhibit = Taken & Omit<Caption, 'fileId'> & { at: string }
@@ -35,7 +35,7 @@ export const contactNamed = (siteContact: string, was: Pick<Content, 'siteContac
 /** Tells the signers of a record apart. */
 export const signerOf = ({ role, personId, name }: Pick<Signing, 'role' | 'personId' | 'name'>) => `${role}:${role === 'interviewee' ? name : personId}`
 
-/** How a visit stands after these notes. A text that was read stands until the next thing is noted; its signatures fall with it. */
+/** The state of a visit after these notes. A text that was read stays valid until the next note; its signatures lapse with it. */
 export function readNotes(notes: readonly Note[]) {
   let [content, startedAt] = [blank, notes[0]!.at]
   const answers = new Map<string, FormAnswer>()

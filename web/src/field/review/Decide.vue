@@ -9,7 +9,7 @@ import Screen from '../ui/Screen.vue'
 import PaperText from './PaperText.vue'
 import type { Offer, Sheet } from './things'
 
-/** One act: its fields, then the papers it would issue, and below their last line the button that takes it. */
+/** One action: its fields, then the papers it would issue, and below their last line the button that takes it. */
 const props = defineProps<{ offer: Offer, about: string, version: number, back: string }>()
 const emit = defineEmits<{ done: [] }>()
 const { busy, run } = useBusy()

@@ -13,7 +13,7 @@ import { session } from '../vault/vault'
 import Asked from './Asked.vue'
 
 const load = useLoad(() => get('/api/outings'))
-// Each look at places is a line in the trail.
+// Each viewing of positions is recorded in the audit log.
 useLive(['outings', 'tasks'], () => void load.reload(), 10_000)
 const tick = useNow()
 const watches = session.value?.duties.includes('watchCrews')

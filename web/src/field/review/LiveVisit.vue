@@ -34,7 +34,7 @@ const { busy, run } = useBusy()
 
 const tracks = computed(() => (track.data.value?.tracks ?? []).map(his => ({ ...his, last: his.track.lines.flat().pop() })))
 
-/** What the house handed out last, with a line in the log. */
+/** The link that the server handed out last, with an entry in the log. */
 const handed = ref<{ href: string, word: string }>()
 const dial = (personId: string) => run(async () => {
   const { phone } = await call('POST', `${at}/calls`, { id: newId(), personId })

@@ -13,7 +13,7 @@ import { readers } from './things'
 const [route, router] = [useRoute(), useRouter()]
 const [kind, id, self] = [route.params.kind as keyof typeof readers, String(route.params.id), route.path]
 
-// Not read anew while it is open: an act is taken on the version that was read, and the server refuses it on another.
+// Not reloaded while the page is open: an action is taken on the version that was read, and the server refuses it on another.
 const load = useLoad(() => readers[kind](id))
 const acting = computed(() => load.data.value?.offers.find(one => one.act === route.query.act && one.form && !one.blocked))
 const opened = computed(() => load.data.value?.papers.find(one => one.id === route.query.paper))

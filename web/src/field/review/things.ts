@@ -9,7 +9,7 @@ import { shortText } from '@/ui/words'
 
 export type Sheet = Schemas['ReadPaperPaperSheet']
 
-/** An act that the server offers. Without a `form` it does not fit a phone; with a `preview` in that it issues papers, which are read first. */
+/** An action that the server offers. Without a `form` it does not fit a phone; with a `preview` in the form it issues papers, which are read first. */
 export type Offer = Schemas['NextAct'] & { form?: Asking }
 
 /** A task, a clue or a case as the phone shows it. */
@@ -25,7 +25,7 @@ export interface Thing {
   offers: Offer[]
 }
 
-/** Only words and amounts are asked on the phone, and no act is taken whose papers cannot be shown before. */
+/** Only texts and amounts are asked for on the phone, and no action is taken whose papers cannot be shown before. */
 export function offerOf(next: Schemas['NextAct'], form?: Asking): Offer {
   const fits = form && fieldsIn(form).every(({ kind, picks, control }) => ['text', 'long', 'money'].includes(kind) && !picks && !control)
   return fits && (form.preview || !next.previews) ? { ...next, form } : next
@@ -104,5 +104,5 @@ async function penalty(id: string): Promise<Thing> {
   }
 }
 
-/** By the first part of the thing's address. */
+/** By the first part of the entity's address. */
 export const readers = { tasks: task, clues: clue, cases: penalty }

@@ -14,7 +14,7 @@ type Listed = Pick<Exported, 'id' | 'cover' | 'count' | 'head' | 'taskNumber' | 
 const mark = 'qingjian-field-export 1\n'
 const digits = 10
 
-/** One file of all these. It is sealed as on the phone: only the house can read it. */
+/** Writes all these into one file. It is sealed as on the phone: only the server can read it. */
 export async function writeExport(books: Exported[], receipts: SealedReceipt[]) {
   const [list, parts] = [[] as Listed[], [] as Blob[]]
   for (const { id, cover, count, head, taskNumber, ended, files, ...book } of books) {

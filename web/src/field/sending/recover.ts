@@ -18,7 +18,7 @@ function lettersIn(name: Stranded['name'], text: string): Letter[] {
 
 let recovering = false
 
-/** Has the house open what waited under a lost key, and puts it into the queue under the new one. Nothing is forgotten before it lies there. */
+/** Has the server open what waited under a lost key, and puts it into the queue under the new key. Nothing is deleted before it is in the queue. */
 export async function recover() {
   if (recovering || !linked()) return
   recovering = true

@@ -4,7 +4,7 @@ import type { Schemas } from '@/api/served'
 import { base64, type Bytes } from '../vault/seal'
 import type { FileRow } from '../vault/store'
 
-/** A notebook as it is sent, from the phone or from an export. It is sealed throughout: the house opens it, so no key is needed here. */
+/** A notebook as it is sent, from the phone or from an export. It is sealed throughout: the server opens it, so no key is needed here. */
 export interface Parcel {
   id: string
   cover: Schemas['OpenNotebookCover']

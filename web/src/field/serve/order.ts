@@ -81,7 +81,7 @@ export function lackOf(draft: Draft, wording: Wording, day: string) {
   ].find(Boolean) || undefined
 }
 
-/** What is mostly a slip, but may be meant. */
+/** Entries that are usually mistakes, but may be meant. */
 export const doubtsOf = ({ acts, demand }: Draft) => [
   ...new Set(acts.map(act => act.facts)).size < acts.length ? ['有两项违法行为写的是同一段事实。没有点错句子吗？'] : [],
   ...(/停产|停业|限产|停止(生产|经营)|关停|取缔|查封|扣押|罚款/.exec(demand) ?? []).slice(0, 1)

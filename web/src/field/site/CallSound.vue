@@ -7,7 +7,7 @@ import LivePlayer from '@/ui/video/LivePlayer.vue'
 import { complain } from '../ui/say'
 import { camera, hangUp, known, refresh, resume } from './videoCall'
 
-/** Stays beside all pages while a call lasts: it plays the desk's voice, follows the call, and keeps the screen on. */
+/** Stays beside all pages while a call lasts: plays the voice from the office, follows the call, and keeps the screen on. */
 const props = defineProps<{ taskId: string, id: string }>()
 const signal: Signal = offer => call('POST', `/api/tasks/${props.taskId}/video-calls/${props.id}/receive`, offer)
 

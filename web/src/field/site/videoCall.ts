@@ -54,7 +54,7 @@ function send(stream: MediaStream) {
 export const ring = (taskId: string) =>
   call('POST', `/api/tasks/${taskId}/video-calls`, { longitude: here.value?.longitude ?? null, latitude: here.value?.latitude ?? null })
 
-/** The desk is rung only once the camera is open. */
+/** The office is rung only once the camera is open. */
 export async function start(taskId: string) {
   const stream = await openCamera()
   try {

@@ -2,7 +2,7 @@ import { sizeText } from '@/ui/words'
 import { Hindrance } from '../ui/say'
 import { random } from './seal'
 
-// Held back for notes and signatures. It lies in a cache: what is deleted in the database gives its room back only some time later.
+// Space held back for notes and signatures. It lies in a cache: data deleted in the database free their space only some time later.
 const reserve = { name: 'reserve', address: '/field/reserve', pieces: 128, piece: 1 << 16 }
 const spare = 32 << 20
 
@@ -26,7 +26,7 @@ async function holdBack() {
     await cache.put(reserve.address, new Response(new Blob(Array.from({ length: reserve.pieces }, () => random(reserve.piece)))))
 }
 
-/** Refuses a photo or film that would take the room of the notes. */
+/** Refuses a photo or film that would take the space of the notes. */
 export async function makeRoom(size: number) {
   const left = await roomLeft()
   if (left !== undefined && size + spare > left)
@@ -50,7 +50,7 @@ export async function asNote(write: () => Promise<unknown>) {
   } catch (thrown) {
     if (!isFull(thrown)) throw thrown
     await (await caches.open(reserve.name)).delete(reserve.address)
-    // The browser counts its room anew a moment later.
+    // The browser recounts its free space a moment later.
     await new Promise(counted => setTimeout(counted, 1000))
     await write().catch((again: unknown) => { throw isFull(again) ? new Hindrance('手机空间满了，这一条没有存上。请先清理手机，再填一次。') : again })
   }

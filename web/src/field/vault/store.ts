@@ -13,7 +13,7 @@ export interface NotebookRow {
   /** It was begun without a task (现场发现). */
   found?: boolean
   begunAt: number
-  /** What the server is told first: order, the key wrapped for the house, the phone's signature. */
+  /** What the server is sent first: order, the key wrapped for the server, the phone's signature. */
   cover: Schemas['OpenNotebookCover']
   /** Its key, sealed by that of this vault. */
   vaultId: string
@@ -31,7 +31,7 @@ export interface NotebookRow {
   temporary?: boolean
   /** The refused notebook of which it is the corrected copy. */
   replaces?: string
-  /** Checked against the house's key before it was put here. */
+  /** Checked against the installation's key before it was stored here. */
   receipt?: Schemas['SubmitNotebookReceipt']
 }
 

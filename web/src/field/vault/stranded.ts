@@ -3,7 +3,7 @@ import { shallowRef } from 'vue'
 import { newId, type Bytes } from './seal'
 import { store } from './store'
 
-/** The values of the shelf that no server has yet, by their names. The house opens these and no others. */
+/** The values of the shelf that no server has yet, by their names. The server opens these and no others. */
 export const waitingWords = { 'site.outbox': '待传的轨迹、消息、送达回证和样品交接', 'site.running': '最后一段轨迹', handovers: '待传的样品交接' }
 
 /** A value that waited to be sent when the key was lost. */
@@ -11,9 +11,9 @@ export interface Stranded {
   id: string
   name: keyof typeof waitingWords
   sealed: Bytes
-  /** The lost key, wrapped for the house; undefined where nobody can open it any more. */
+  /** The lost key, wrapped for the server; undefined where nobody can open it any more. */
   key?: string
-  /** Why the house does not open it now. */
+  /** Why the server does not open the data now. */
   refused?: string
 }
 

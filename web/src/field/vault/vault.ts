@@ -14,7 +14,7 @@ import { countTry, forgetTries, mostTries, recallTries, tries } from './tries'
 export type Stage = 'waking' | 'unfit' | 'sign-in' | 'set-up' | 'locked' | 'open' | 'leading'
 export const stage = ref<Stage>('waking')
 
-/** The phone as the house knows it. Its key says which phone speaks and opens nothing; a lost phone is reported. */
+/** The phone as the server knows it. Its key identifies the phone and opens nothing; a lost phone is reported. */
 export type Phone = Schemas['EnrolPhoneEnrolled'] & { signer: CryptoKey, reportsOnly?: boolean, enrolledAs?: string }
 export const phone = shallowRef<Phone>()
 /** It is a grid worker's, who reports and has no tasks. */
@@ -44,7 +44,7 @@ interface Vault { id: string, lock: Lock, key: Bytes, /** The key wrapped for th
 export const vault = shallowRef<Vault>()
 let opened: CryptoKey | undefined
 
-// The phone limits the tries of a passkey itself. A vault that the house cannot open is never barred: what waits in it would be lost.
+// The phone limits the tries of a passkey itself. A vault that the server cannot open is never barred: what waits in it would be lost.
 const counted = () => vault.value?.lock.way === 'pin' && !!vault.value.forHouse
 
 /** Too many wrong PINs: only a new key leads on. Nothing is wiped. */
@@ -118,21 +118,19 @@ async function enrol() {
 /** The phone's signature over a text: ECDSA P-256, base64. */
 export const signed = async (text: string) => base64(await crypto.subtle.sign({ name: 'ECDSA', hash: 'SHA-256' }, phone.value!.signer, utf8(text)))
 
-/** Wraps a secret so that the house alone can read it: RSA-OAEP, base64. */
+/** Wraps a secret so that only the server can read it: RSA-OAEP, base64. */
 export async function wrapped(secret: Bytes) {
   const house = await crypto.subtle.importKey('spki', fromBase64(phone.value!.sealingKey), { name: 'RSA-OAEP', hash: 'SHA-256' }, false, ['encrypt'])
   return base64(await crypto.subtle.encrypt({ name: 'RSA-OAEP' }, house, secret))
 }
 
-// With the id of the phone within, the house uses it for this phone's officer and for nobody who copied it.
+// With the id of the phone inside, the server uses the secret for this phone's officer and for nobody who copied it.
 const forHouse = (secret: Bytes) => wrapped(new Uint8Array([...secret, ...utf8(phone.value!.id)]))
 
 const opener = (lock: Lock, pin = '') => lock.way === 'pin' ? byPin(pin, lock.salt) : byPasskey(lock.credential, lock.salt)
 
-/**
- * Makes a vault, locked by a PIN or, without one, by a passkey. For an officer who is locked out it takes the place of the old one and needs no
- * network: what the old key sealed can still be sent, and the house opens it.
- */
+/** Makes a vault, locked by a PIN or, without one, by a passkey. For an officer who is locked out it replaces the old vault and needs no network: what the old
+ * key sealed can still be sent, and the server opens it. */
 export async function setUp(pin?: string) {
   if (!phone.value) await enrol()
   const salt = random(32)

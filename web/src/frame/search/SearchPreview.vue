@@ -17,7 +17,7 @@ const choices = useMenuChoices()
 const read = shallowRef<Partial<LifeFile<unknown>>>()
 let timer: ReturnType<typeof setTimeout> | undefined
 
-// Only a line on which somebody stays is read. Without its time line the preview is still of use.
+// Only a result on which the user stays is loaded. Without its history the preview is still of use.
 watch(() => result.filePath, path => {
   clearTimeout(timer)
   read.value = undefined

@@ -19,7 +19,7 @@ export interface Result {
   path: string
   facts?: readonly { label: string, text: string }[]
   paragraphs?: readonly string[]
-  /** Where its time line is read. */
+  /** The address at which the result's history is read. */
   filePath?: string | null
   /** The function, for the star. */
   favourite?: string
@@ -52,7 +52,7 @@ function matter(hit: Schemas['MatterHit'], words: readonly string[]): Result {
   const numbers = hit.numbers.filter(number => !hit.title.includes(number))
   const title = hit.matter ?? hit.title
   const said = `${title} ${hit.title} ${numbers.join(' ')}`.toLowerCase()
-  // Where a word stands in neither, the line shows the fact in which it does.
+  // Where a search word is in neither title nor numbers, the line shows the field that contains it.
   const missing = words.filter(word => !said.includes(word))
   const why = hit.facts.find(fact => missing.some(word => fact.text.toLowerCase().includes(word)))
   const below = [hit.kind, ...numbers, hit.matter && hit.title, why && around(why.text, missing)].filter(Boolean).join(' · ')

@@ -8,7 +8,7 @@ export interface PlotLine {
   step: number
   /** The area above it is shown. */
   limit?: number
-  /** Worked out by the house, not sent. */
+  /** Calculated by the program, not sent. */
   made?: boolean
 }
 

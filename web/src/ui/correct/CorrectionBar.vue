@@ -7,7 +7,7 @@ import { useLive } from '../useLive'
 import { useLoad } from '../useLoad'
 import { plainText, shortText } from '../words'
 
-/** 更正 and 撤回 in the head of a thing's page: the way there, a request that waits, and what was corrected before. */
+/** 更正 and 撤回 in the head of an entity's page: the link to them, a pending request, and what was corrected before. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ withdrawn: [is: boolean] }>()
 const load = useLoad(() => get(`/api/corrections/of/${props.id}`))

@@ -84,10 +84,8 @@ export function fittingColumns<Row>(columns: readonly Column<Row>[], width: numb
   return shown
 }
 
-/**
- * The least width of each column, by key. Where cells are cut, the room that other columns do not use goes to them:
- * first to the column that lacks least, so that most are whole. `needs` are the measured widths, by heading.
- */
+/** The least width of each column, by key. Where cells are cut, the space that other columns do not use goes to them: first to the column that lacks least, so
+ * that most are whole. `needs` are the measured widths, by heading. */
 export function sharedWidths<Row>(columns: readonly Column<Row>[], width: number, needs: ReadonlyMap<string, number>): Record<string, number> {
   const all = columns.map((column, at) => {
     const planned = plannedFor(column, at === 0)

@@ -25,7 +25,7 @@ export interface ShownList {
   topic?: Topic
   sort?: string
   ticks?: boolean
-  /** Its rows have a life, and with one of these duties acts are taken on many. */
+  /** The list's rows have a state machine, and each of these permissions allows bulk actions. */
   many?: readonly string[]
   columns: readonly ShownColumn[]
   tabs: StateTab[]

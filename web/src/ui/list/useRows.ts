@@ -1,7 +1,7 @@
 import { useEventListener, useResizeObserver } from '@vueuse/core'
 import { computed, ref, type Ref } from 'vue'
 
-/** The rows of a long table that can be seen, and the room above and below that the others would take. Rows are all of one height. */
+/** The visible rows of a long table, and the space above and below that the others would take. Rows are all of one height. */
 export function useRows<Row>(box: Readonly<Ref<HTMLElement | undefined>>, rows: () => readonly Row[], height: number) {
   const top = ref(0)
   const room = ref(900)

@@ -6,7 +6,7 @@ import { MOST_TICKED, useMany, type Picked } from '../many/useMany'
 import { sayProblem } from '../say'
 
 interface TicksHow<Row> {
-  /** Whoever holds one of these can act on many rows; none where they have no life. */
+  /** Whoever holds one of these permissions can take bulk actions; none where the rows have no state machine. */
   duties?: readonly string[]
   rows: () => readonly Row[]
   total: () => number

@@ -28,7 +28,7 @@ const others = computed(() => props.many.offers.filter(offer => offer !== chosen
 const beside = computed(() => others.value.filter(offer => offer.can.length > 0 && !offer.usual).slice(0, BUTTONS))
 const more = computed(() => others.value.filter(offer => !beside.value.includes(offer)))
 const readFirst = computed(() => props.many.things.filter(thing => chosen.value?.readFirst.includes(thing.id)))
-/** Things that are refused in the same words are one row. */
+/** Entities that are refused with the same message share one row. */
 const refusals = computed(() => {
   const groups = new Map<string, { refusal: NotDone, things: Picked[] }>()
   for (const thing of props.many.things) {
@@ -37,7 +37,7 @@ const refusals = computed(() => {
   }
   return [...groups.values()]
 })
-// An opinion that was written for one act is no reason for another.
+// An opinion that was written for one action is no reason for another.
 watch(() => chosen.value?.key, () => { text.value = ''; lacking.value = false })
 
 async function press() {

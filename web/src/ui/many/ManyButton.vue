@@ -6,12 +6,13 @@ import ManyBar from './ManyBar.vue'
 import ManyVerdict from './ManyVerdict.vue'
 import { useMany, type Picked } from './useMany'
 
-/** One button for a group of things. Where all can and nothing is asked, a click does it; otherwise a dialog shows who can and why not. */
+/** One button for a group of entities. Where all allow the action and it needs no input, a click takes it; otherwise a dialog shows which allow it and why the
+ * others do not. */
 defineOptions({ inheritAttrs: false })
 const props = defineProps<{
   things: readonly Picked[] | (() => Promise<readonly Picked[]>)
   word: string
-  /** Name of the act or chain; without it the usual next one. */
+  /** Name of the action or chain; without it the usual next action. */
   act?: string
 }>()
 const emit = defineEmits<{ done: [] }>()

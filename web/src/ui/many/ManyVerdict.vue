@@ -2,7 +2,7 @@
 import { Check, WarningFilled } from '@element-plus/icons-vue'
 import type { NotDone } from './offers'
 
-/** Whether the chosen act can be done to one ticked thing. */
+/** Whether the chosen action can be taken on one ticked entity. */
 defineProps<{ verdict: NotDone | null | undefined }>()
 </script>
 

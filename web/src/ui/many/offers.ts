@@ -4,15 +4,15 @@ import { fieldsOf } from '../asked'
 
 export type NotDone = Schemas['NotDone']
 
-/** An act as it stands with the ticked things. `fields` is its form, where it has one. */
+/** An action as it applies to the ticked entities. `fields` is its form, where it has one. */
 export type Offer = Schemas['CheckManyOffer'] & { key: string, fields?: readonly AskedField[] }
 
-/** Forms that the server does not describe, by act. One that must fetch its choices is a function, called once a ticked thing can take the act. */
+/** Forms that the server does not describe, by action. A form that must fetch its choices is a function, called once a ticked entity allows the action. */
 export type OwnForms = Readonly<Record<string, readonly AskedField[] | (() => Promise<readonly AskedField[]>)>>
 
 const SINGLY = 'taken-singly'
 
-// Files, ticks and what only the thing's own page can offer to choose from belong to one thing.
+// Files, ticks and choices that only the entity's own page can offer belong to a single entity.
 const isOfOne = ({ kind, key }: AskedField) => ['file', 'files', 'ticks', 'rows'].includes(kind) || (kind === 'text' && /(Id|Code)$/.test(key))
 
 function formOf({ path }: Schemas['CheckManyOffer'], own?: readonly AskedField[]) {
@@ -20,7 +20,7 @@ function formOf({ path }: Schemas['CheckManyOffer'], own?: readonly AskedField[]
   return fields?.some(field => field.required && isOfOne(field)) ? undefined : fields?.filter(field => !isOfOne(field))
 }
 
-/** What the server offers, with its form. An act whose form cannot be filled in once for all is taken singly. */
+/** An action that the server offers, with its form. An action whose form cannot be filled in once for all entities is taken singly. */
 export function offerOf(served: Schemas['CheckManyOffer'], own?: readonly AskedField[]): Offer {
   const offer = { ...served, key: `${served.type}.${served.act}` }
   if (served.asks !== 'form') return offer
@@ -32,7 +32,7 @@ export function offerOf(served: Schemas['CheckManyOffer'], own?: readonly AskedF
 
 const reach = (offer: Offer) => offer.can.length + offer.cannot.filter(one => one.code === SINGLY).length
 
-/** The usual next step of most of the things; of equals the first. None where no thing can take it while another act can be taken. */
+/** The usual next action of most of the entities; of equals the first. None where no entity allows it while another action can be taken. */
 export function usualOf(offers: readonly Offer[]) {
   const usual = offers.filter(offer => offer.usual)
     .reduce<Offer | undefined>((best, offer) => (!best || reach(offer) > reach(best) ? offer : best), undefined)

@@ -7,25 +7,25 @@ import type { Filled } from '../asked'
 import { sayDone, sayKept, sayProblem } from '../say'
 import { offerOf, usualOf, type NotDone, type Offer, type OwnForms } from './offers'
 
-/** A ticked thing. Its id alone tells the server its kind. */
+/** A ticked entity. Its id alone tells the server its kind. */
 export interface Picked { id: string, name: string, path?: string }
 
 export interface ManyHow {
   /** Something was done: look again. */
   done?: () => unknown
-  /** The act that is chosen at first, where it is not the usual next one. */
+  /** The action that is chosen at first, where it is not the usual next one. */
   act?: () => string | undefined
   forms?: () => OwnForms | undefined
-  /** False where the rows have no life: they are only ticked. */
+  /** False where the rows have no state machine: they are only ticked. */
   checks?: () => boolean
 }
 
-/** Most things that can be ticked. */
+/** The maximum number of entities that can be ticked. */
 export const MOST_TICKED = 1000
 /** So many go in one call: progress shows, and stopping takes a moment. */
 export const AT_ONCE = 10
 
-/** Ticked things, what the server says can be done to which of them, and doing it. What is refused stays ticked with its reason. */
+/** The ticked entities, the actions that the server allows on each, and taking those actions. A refused entity stays ticked with its reason. */
 export function useMany(how: ManyHow = {}) {
   const ticked = shallowRef<ReadonlyMap<string, Picked>>(new Map())
   const served = shallowRef<{ versions: Readonly<Record<string, number>>, offers: Offer[] }>()
@@ -34,7 +34,7 @@ export function useMany(how: ManyHow = {}) {
   const wanted = ref<string>()
   const failed = shallowRef<ReadonlyMap<string, NotDone>>(new Map())
   const progress = ref<{ word: string, passed: number, total: number, stopping: boolean }>()
-  /** What came of the last act, while some things stay. */
+  /** The result of the last action, while some entities stay ticked. */
   const outcome = ref('')
 
   const things = computed(() => [...ticked.value.values()])
@@ -48,7 +48,7 @@ export function useMany(how: ManyHow = {}) {
     ...(chosen.value?.can ?? []).map(id => [id, null] as const), ...(chosen.value?.cannot ?? []).map(one => [one.id, one] as const), ...failed.value,
   ]))
 
-  /** Why the chosen act cannot be done to a ticked thing; null where it can, undefined while that is not known. */
+  /** Why the chosen action cannot be taken on a ticked entity; null where it can, undefined while that is not known. */
   function verdict(id: string): NotDone | null | undefined {
     if (!ticked.value.has(id)) return undefined
     if (verdicts.value.has(id) || !chosen.value || checking.value) return verdicts.value.get(id)
@@ -111,7 +111,7 @@ export function useMany(how: ManyHow = {}) {
     const [done, kept, refused] = [[] as string[], [] as string[], new Map<string, NotDone>()]
     const passed = () => done.length + kept.length + refused.size
     progress.value = { word: offer.word, passed: 0, total: queue.length, stopping: false }
-    // No other act may come to stand under a second click.
+    // No other action may take this one's place under a second click.
     choose(offer.key)
     try {
       while (queue.length > 0 && !progress.value.stopping) {

@@ -1,6 +1,6 @@
 type Place = readonly [x: number, y: number]
 
-/** Half of the room that a name of three signs takes, in pixels, with the radius of a point around it. */
+/** Half of the space that a name of three characters takes, in pixels, with the radius of a point around it. */
 const room: Place = [25, 14]
 
 // Nearest first.

@@ -8,7 +8,7 @@ import { plainText } from '../words'
 import type { PlainPages } from './plainRoutes'
 import { textOf, type ShownRow } from './shownFields'
 
-/** The page of one thing whose server says what is shown of it. `path` is that of its list, `kind` the title of that. */
+/** The detail page of an entity for which the server declares what is shown. `path` is the path of its list, `kind` the title of that list. */
 const props = defineProps<{ path: ShownPath, kind: string, name?: PlainPages['name'], hint?: string, looks?: PlainPages['looks'] }>()
 
 // Path and fields come from one document, so there is nothing for types to hold against each other.

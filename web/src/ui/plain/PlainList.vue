@@ -6,7 +6,7 @@ import ListPage from '../ListPage.vue'
 import type { PlainPages } from './plainRoutes'
 import type { ShownRow } from './shownFields'
 
-/** The list of a thing whose server says what is shown of it. `at` is its own address. */
+/** The list of entities for which the server declares what is shown. `at` is the list's own address. */
 const props = defineProps<{ path: ShownPath, at: string, begins?: PlainPages['begins'], empty?: PlainPages['empty'] }>()
 
 // Path and columns come from one document, so there is nothing for types to hold against each other.

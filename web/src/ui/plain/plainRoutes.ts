@@ -6,7 +6,7 @@ import type { Empty } from '../list/columns'
 import type { FileAct } from '../next'
 import type { ShownRow } from './shownFields'
 
-/** What the pages of a thing say beyond the fields that its server shows. */
+/** What the pages of an entity say beyond the fields that the server shows. */
 export interface PlainPages<Row = ShownRow> {
   /** Names one of them, where the first field does not. */
   name?: (thing: Row) => string
@@ -14,13 +14,13 @@ export interface PlainPages<Row = ShownRow> {
   begins?: { word: string, duty: string, next?: string }
   /** What the list is for and the first step, shown while it is empty. */
   empty?: Empty
-  /** Stands below the facts of one thing. */
+  /** Shown below the fields on the detail page. */
   hint?: string
   /** How the buttons look, by act. */
   looks?: Record<string, Partial<FileAct>>
 }
 
-/** The list of a thing and the page of one, made from the columns that the server declares: `/api/passes` is shown at `/passes` and `/passes/:id`. */
+/** The list and the detail page of an entity, made from the columns that the server declares: `/api/passes` is shown at `/passes` and `/passes/:id`. */
 export function plainRoutes<P extends ShownPath>(path: P, meta: RouteMeta, { name, begins, empty, hint, looks }: PlainPages<RowOf<P>> = {}): FeatureRoutes {
   const at = path.slice('/api'.length)
   const { title, duty } = meta

@@ -4,7 +4,7 @@ using Qingjian.Monitoring.Supervision.Orders;
 
 namespace Qingjian.Monitoring.Checking.Checks.Trends;
 
-/// <summary>Reminders, for the enterprise its own and for officers those of their area; with what came after.</summary>
+/// <summary>Lists trend reminders, each with whether an exceedance followed. An enterprise sees its own; officers see those of their area.</summary>
 internal static class ListReminders
 {
     /// <param name="Kind">rising or forecast.</param>
@@ -77,7 +77,7 @@ internal static class ListReminders
         reminders.MapPost("/{id}/seen", See).Requires(Permission.AnswerOrders).WithSummary("企业确认已阅苗头提醒");
     }
 
-    // The first look is the receipt.
+    // The enterprise's first viewing counts as the receipt.
     private static async Task<Refusal?> See([ById<MonitoringDb>] TrendReminder reminder, MonitoringDb db, LiveSignals live, CancellationToken ct)
     {
         if (reminder.SeenAt is { } seen)

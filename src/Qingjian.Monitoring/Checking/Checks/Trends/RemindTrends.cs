@@ -11,8 +11,8 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Checking.Checks.Trends;
 
-/// <summary>苗头性问题提醒: when the newest hour of an outlet has come, looks for trends towards a limit and tells the enterprise, once a day for each.
-/// The position in the list of changes is kept, so that an hour that comes while the house sleeps is looked at after it.</summary>
+/// <summary>苗头性问题提醒: when the newest hour of an outlet has come, looks for trends towards a limit and notifies the enterprise, once a day for each. The
+/// position in the list of changes is stored, so that an hour that comes while the program is down is looked at afterwards.</summary>
 [Job("苗头性问题提醒")]
 internal sealed class RemindTrends(
     MonitoringDb db,
@@ -47,7 +47,7 @@ internal sealed class RemindTrends(
         await db.MoveTo(Cursor, cursor, ct);
     }
 
-    // Only the hour that has just ended: what comes later is history, and judging speaks of it.
+    // Considers only the hour that has just ended. Older hours that arrive late are left to the verdicts.
     private (HashSet<string> Outlets, long Cursor) Arrived(long cursor, DateTime hour)
     {
         var outlets = new HashSet<string>(StringComparer.Ordinal);
@@ -158,7 +158,7 @@ internal sealed class RemindTrends(
         live.RaiseFor(db, "reminders", "inbox");
     }
 
-    // The supervision rules say what a trend leads to: a warning on the desk and among the orders, closed by itself.
+    // The supervision rules say what a trend leads to: a warning for the 24-hour watch and among the orders, closed automatically.
     private static SupervisionEvent Warning(TrendReminder reminder, Limit limit, DateTime now, string summary, TrendRule rule) =>
         new(
             $"trend-{reminder.Id}",
@@ -179,7 +179,7 @@ internal sealed class RemindTrends(
             Unit = reminder.Unit,
         };
 
-    // A range (pH) has no side to rise to.
+    // Ranges (pH) are skipped, because they have no single limit that a value rises towards.
     private static Limit? Bound(OutletLaw law, string factor, LimitPeriod period) =>
         law.Rules.Limits.For(factor, period).Where(limit => limit is { ManualOnly: false, IsBinding: true, Range.Low: null }).MinBy(limit => limit.Range.High);
 }

@@ -2,7 +2,7 @@ using Qingjian.Judgement.Checks;
 
 namespace Qingjian.Monitoring.Checking.Checks.Trends;
 
-/// <summary>苗头性问题提醒: what an enterprise was told before a limit was exceeded. Never changed, save for its receipt.</summary>
+/// <summary>苗头性问题提醒: a reminder sent to an enterprise before a limit was exceeded. Only its receipt is ever changed.</summary>
 internal sealed class TrendReminder : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string Id { get; init; }
@@ -26,7 +26,7 @@ internal sealed class TrendReminder : IDivisionScoped, IOfEnterprise, IVersioned
     public required string Say { get; init; }
     public required string RuleDigest { get; init; }
 
-    /// <summary>First look of the enterprise.</summary>
+    /// <summary>When the enterprise first viewed the reminder.</summary>
     public DateTimeOffset? SeenAt { get; set; }
     public string? SeenBy { get; set; }
 }

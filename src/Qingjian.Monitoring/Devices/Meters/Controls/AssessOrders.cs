@@ -12,7 +12,7 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
     public static readonly TimeSpan Every = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan Again = TimeSpan.FromDays(5);
 
-    /// <summary>So long after its end a day is assessed: the last readings must be in.</summary>
+    /// <summary>A day is assessed this long after its end, so that the last readings have arrived.</summary>
     private static readonly TimeSpan Settle = TimeSpan.FromMinutes(30);
 
     public async Task Run(CancellationToken ct)
@@ -32,7 +32,7 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
                 .ToListAsync(ct)
         )
         {
-            // One by one: clearing the tracker lets go of the other targets too.
+            // Targets are loaded one by one, because clearing the tracker would detach the others.
             await Assess(order, await db.Set<ControlTarget>().SingleAsync(each => each.Id == id, ct), now, ct);
             db.ChangeTracker.Clear();
         }
@@ -135,7 +135,7 @@ internal sealed class AssessOrders(MonitoringDb db, MeterPower power, Rulebook b
         }
     }
 
-    /// <summary>Electricity of several meters together; as covered as the worst of them.</summary>
+    /// <summary>The electricity of several meters together. The coverage is the lowest of any of them.</summary>
     internal static Energy Sum(IEnumerable<IReadOnlyList<PowerReading>> meters, DateTimeOffset from, DateTimeOffset to, ElectricityRule rule)
     {
         var each = meters.Select(readings => Energy.Between(readings, from, to, rule)).ToList();

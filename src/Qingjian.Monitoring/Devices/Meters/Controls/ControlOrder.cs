@@ -15,7 +15,7 @@ internal enum ControlKind
     /// <summary>重大活动保障.</summary>
     MajorEvent = 3,
 
-    /// <summary>黄红牌整改: comes with the correction a card was ordered.</summary>
+    /// <summary>黄红牌整改: issued together with the correction ordered for a card.</summary>
     CardCorrection = 4,
 }
 
@@ -55,7 +55,7 @@ internal sealed class ControlOrder : IVersioned
     public string? LiftedWhy { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Ends it early, and says so for the trail.</summary>
+    /// <summary>Ends the control order early, and returns the audit record of that.</summary>
     public AuditRecord Lift(DateTimeOffset end, DateTimeOffset decided, string why)
     {
         (ToAt, LiftedAt, LiftedWhy) = (end > FromAt ? end : FromAt, decided, why);
@@ -86,10 +86,10 @@ internal sealed class ControlTarget : IDivisionScoped, IOfEnterprise, IVersioned
     public decimal? BaselineKwh { get; set; }
     public string? BaselineSay { get; set; }
 
-    /// <summary>The order so far; null while no day can be assessed.</summary>
+    /// <summary>The result of the order so far; null while no day can be assessed.</summary>
     public ControlResult? Result { get; set; }
 
-    /// <summary>When it made a clue.</summary>
+    /// <summary>When a breach of the order was reported as a clue.</summary>
     public DateTimeOffset? ToldAt { get; set; }
     public long Version { get; set; }
 }

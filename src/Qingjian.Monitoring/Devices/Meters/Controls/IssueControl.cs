@@ -62,7 +62,7 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
         return null;
     }
 
-    /// <summary>A new order; its id.</summary>
+    /// <summary>Issues a new order and returns its id.</summary>
     public async Task<Outcome<string>> Enter(Request request, CancellationToken ct)
     {
         if (Fault(request, book.ElectricityOn(db.Today)?.LongestOrderDays) is { } fault)
@@ -103,7 +103,8 @@ internal sealed class IssueControl(MonitoringDb db, ISources sources, Rulebook b
             ct
         );
 
-    /// <summary>Adds the order that a stage of a warning gives to those who cut by the same percent; the caller commits.</summary>
+    /// <summary>Adds the order that a stage of a warning gives to the enterprises that must cut production by the same percentage. The caller
+    /// commits.</summary>
     public Task<(ControlOrder Order, AuditRecord Act)> Add(
         PollutionWarningChanged warning,
         WarningStage stage,

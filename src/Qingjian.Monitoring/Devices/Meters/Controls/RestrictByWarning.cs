@@ -14,11 +14,11 @@ internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, Liv
         var (audits, now) = (new List<AuditRecord>(), db.Now);
         foreach (var stage in message.Stages)
         {
-            // Whoever signed for the old end has to learn the new one.
+            // An enterprise that acknowledged the old end date must acknowledge the new one.
             var longer = given[stage.Id].Where(order => stage.To > order.ToAt && order.LiftedAt is null).Select(order => order.Id).ToList();
             foreach (var target in await db.Set<ControlTarget>().Where(each => longer.Contains(each.OrderId)).ToListAsync(ct))
                 (target.ReceivedAt, target.ReceivedBy) = (null, null);
-            // One that was lifted by hand stays lifted.
+            // An order that was lifted by hand stays lifted.
             foreach (var order in given[stage.Id].Where(order => stage.To < order.ToAt || (stage.To > order.ToAt && order.LiftedAt is null)))
                 audits.Add(stage.To < order.ToAt ? order.Lift(stage.To, db.Now, message.Why) : Extend(order, stage.To, message.Why));
             if (given.Contains(stage.Id) || stage.To <= stage.From)
@@ -28,7 +28,7 @@ internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, Liv
             foreach (var same in parts.OrderByDescending(same => same.Key.Percent).ThenBy(same => same.Key.From))
             {
                 var (order, audit) = await issue.Add(message, stage with { From = same.Key.From, To = same.Key.To }, same.Key.Percent, same, ct);
-                // It stays ended when the warning is extended.
+                // Mark the order as lifted, so that it stays ended when the warning is extended.
                 if (order.ToAt < stage.To)
                     (order.LiftedAt, order.LiftedWhy) = (now, "此后的时段已有不低于它的停限产指令。");
                 audits.Add(audit);
@@ -41,7 +41,7 @@ internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, Liv
         live.Raise("inbox");
     }
 
-    // The orders for heavy pollution that each plant stood under in the past of a stage.
+    // The heavy-pollution orders that bound each plant during the past part of a stage.
     private async Task<ILookup<string, ControlOrder>> Earlier(WarningStage stage, DateTimeOffset now, CancellationToken ct)
     {
         var (since, until) = (stage.From, stage.To < now ? stage.To : now);
@@ -55,7 +55,7 @@ internal sealed class RestrictByWarning(MonitoringDb db, IssueControl issue, Liv
         return bound.ToLookup(each => each.EnterpriseId!, each => each.Order);
     }
 
-    // Past hours in which a plant was held to as much already would be assessed, and held against it, twice.
+    // Leaves out past hours in which the plant was already under an order at least as strict; otherwise they would be assessed, and counted against it, twice.
     private static IEnumerable<(DateTimeOffset From, DateTimeOffset To)> Unbound(
         WarningStage stage,
         OrderedCut cut,

@@ -7,15 +7,15 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.Addresses;
 
-/// <summary>From which addresses a monitor may speak without a note: those an engineer confirmed, and private lines. A packet
-/// from elsewhere is stored and answered like any other and marked 来源未核实, for MN and PW travel in clear and prove nothing.</summary>
+/// <summary>The addresses from which a monitor's packets are trusted: those an engineer confirmed, and private lines. A packet from elsewhere is stored and
+/// answered like any other but marked 来源未核实, because MN and PW are sent in clear text and prove nothing.</summary>
 internal sealed class KnownAddresses(IOptions<GatewayOptions> options)
 {
     private readonly IReadOnlyList<IPNetwork> trusted = [.. options.Value.TrustedNetworks.Select(ConnectionLimits.NetworkOf)];
     private volatile FrozenDictionary<string, FrozenSet<IPAddress>> confirmed = FrozenDictionary<string, FrozenSet<IPAddress>>.Empty;
     private long generation;
 
-    /// <summary>Grows with every change: look again.</summary>
+    /// <summary>Incremented on every change, so that callers know when to check again.</summary>
     public long Generation => Interlocked.Read(ref generation);
 
     public bool Trusts(string mn, IPAddress peer)
@@ -26,8 +26,8 @@ internal sealed class KnownAddresses(IOptions<GatewayOptions> options)
         return confirmed.TryGetValue(mn, out var own) && own.Contains(peer);
     }
 
-    /// <summary>Whether the house may speak to this address of its own accord. Where engineers have confirmed addresses, only to those; else to
-    /// whoever had to know the password, for a command carries it.</summary>
+    /// <summary>Whether the program may send to this address on its own initiative. If engineers have confirmed addresses, only to those; otherwise only to a
+    /// sender that had to know the password, because a command contains it.</summary>
     public bool MaySpeakTo(Station station, IPAddress peer) => Trusts(station.Mn, peer) || !station.AcceptWrongPassword && !confirmed.ContainsKey(station.Mn);
 
     /// <summary>Reads what has been confirmed.</summary>

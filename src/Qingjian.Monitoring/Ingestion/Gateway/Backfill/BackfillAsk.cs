@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Ingestion.Gateway.Backfill;
 
-/// <summary>One request of the gateway for missing data, after its end. Never changed.</summary>
+/// <summary>One finished request of the gateway for missing data. Never changed.</summary>
 internal sealed class BackfillAsk : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }

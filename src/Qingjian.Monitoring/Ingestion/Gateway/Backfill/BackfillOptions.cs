@@ -17,7 +17,7 @@ internal sealed class BackfillOptions
     [Range(typeof(TimeSpan), "00:00:00", "01:00:00")]
     public TimeSpan LeaveAlone { get; set; } = TimeSpan.FromMinutes(2);
 
-    /// <summary>Conversations of this kind at once, over all loggers. One logger has one at a time.</summary>
+    /// <summary>The most backfill conversations at once over all loggers. Each logger has only one at a time.</summary>
     [Range(1, 1000)]
     public int AtOnce { get; set; } = 20;
 

@@ -6,13 +6,13 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.Backfill;
 
-/// <summary>Which periods of a logger did not come, kind by kind. A kind it never sends is not missed, nor is anything before the first value of a
-/// kind.</summary>
+/// <summary>Finds the periods that a logger has not sent, kind by kind. A kind that it never sends does not count as missing, nor does anything before the
+/// first value of a kind.</summary>
 internal static class MissingPeriods
 {
     private static readonly TimeSpan Habit = TimeSpan.FromDays(30);
 
-    /// <summary>What is asked for with which command.</summary>
+    /// <summary>The command that requests each kind of period.</summary>
     public static readonly IReadOnlyList<(PeriodKind Kind, int Command)> Kinds = [(PeriodKind.Hour, 2061), (PeriodKind.Minute, 2051), (PeriodKind.Day, 2031)];
 
     public static TimeSpan StepOf(PeriodKind kind, Station station) =>
@@ -41,7 +41,7 @@ internal static class MissingPeriods
     {
         var step = StepOf(kind, station);
         var reach = now - rule.Window;
-        // As late after its end as an hour of the medium.
+        // A period may be as late after its end as an hour value of the same medium.
         var dueBefore = now - step - (rule.MissingAfter(station.Medium) - TimeSpan.FromHours(1));
         var from = kind == PeriodKind.Day ? reach.Date.AddDays(1) : reach.Date.AddHours(reach.Hour + 1);
         var there = store.Read(station.Mn, kind, Seconds(from), Seconds(now)).Select(reading => DateTime.UnixEpoch.AddSeconds(reading.Time)).ToHashSet();

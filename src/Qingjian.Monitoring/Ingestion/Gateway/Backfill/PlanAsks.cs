@@ -10,14 +10,15 @@ internal readonly record struct AskedBefore(DateTime From, DateTime To, DateTime
 /// <param name="Turn">1 for the first time.</param>
 internal sealed record PlannedAsk(DateTime From, DateTime To, int Periods, int Turn);
 
-/// <summary>Which missing periods are asked for now: at once, and again at the hours of the law after the first time, and then no more.</summary>
+/// <summary>Decides which missing periods to request now: at once, again at the intervals that the law sets after the first request, and then no
+/// more.</summary>
 internal static class PlanAsks
 {
     /// <param name="missing">Starts of missing periods, in order.</param>
     /// <param name="step">Length of a period.</param>
     /// <param name="asked">Requests made before for this logger and kind.</param>
     /// <param name="now">Beijing clock.</param>
-    /// <param name="again">When it is asked again, from the first time.</param>
+    /// <param name="again">The times of the repetitions, counted from the first request.</param>
     /// <param name="max">Most periods of one request.</param>
     /// <returns>Requests in order of time, and when the next repetition is due (null for none).</returns>
     public static (IReadOnlyList<PlannedAsk> Asks, DateTime? Next) Of(

@@ -9,8 +9,8 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.Backfill;
 
-/// <summary>自动补数: asks connected loggers for missing hour, minute and day data, one conversation a logger, a few at once over all, while live data go on.
-/// Sources that are stopped are not asked. What was asked is kept, so that a restart neither forgets nor repeats.</summary>
+/// <summary>自动补数: asks connected loggers for missing hour, minute and day data, with one conversation per logger and a few at once overall, while live data
+/// continue. Stopped sources are not asked. The requests are stored, so that a restart neither forgets nor repeats them.</summary>
 internal sealed class PullBack(
     IServiceScopeFactory scopes,
     IStations stations,
@@ -66,7 +66,7 @@ internal sealed class PullBack(
         }
     }
 
-    // A logger that fills in by itself is left to finish.
+    // A logger that is resending late data by itself is left to finish.
     private void Notice(IReadOnlyList<IncomingReading> batch)
     {
         var now = clock.GetUtcNow();
@@ -156,7 +156,7 @@ internal sealed class PullBack(
         return Watch(station, next, asked);
     }
 
-    // Next when the coming hour is missing, or when something is asked for again.
+    // Schedules the next check for when the coming hour would count as missing, or when a repeated request is due.
     private int Watch(Station station, DateTime? next, int asked)
     {
         var now = BeijingTime.ClockOf(clock.GetUtcNow());

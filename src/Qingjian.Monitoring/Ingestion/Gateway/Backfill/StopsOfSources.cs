@@ -8,14 +8,14 @@ namespace Qingjian.Monitoring.Ingestion.Gateway.Backfill;
 /// data.</summary>
 internal sealed class StopsOfSources(IServiceScopeFactory scopes)
 {
-    /// <summary>What is stopped, as it was read.</summary>
+    /// <summary>A snapshot of which sources are stopped.</summary>
     internal sealed class Stopped(IReadOnlySet<string> enterprises, IReadOnlySet<string> outlets, ILookup<string, Overlay> marks)
     {
         /// <summary>The enterprise does not work, or every outlet of the logger is closed.</summary>
         public bool Closed(Station station) =>
             !enterprises.Contains(station.EnterpriseId) || (station.Bindings.Count > 0 && station.Bindings.All(binding => !outlets.Contains(binding.OutletId)));
 
-        /// <summary>Every outlet the logger speaks for was stopped during the whole period.</summary>
+        /// <summary>True if every outlet that the logger is bound to was stopped during the whole period.</summary>
         public bool Covers(Station station, DateTime start, TimeSpan length)
         {
             var (from, to, day) = (BeijingTime.InstantOf(start), BeijingTime.InstantOf(start + length), DateOnly.FromDateTime(start));

@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Clocks;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.Clocks;
 
-/// <summary>Most loggers together are a witness of the time: when they are all off by the same amount, it is the clock of this machine that is off.</summary>
+/// <summary>Uses the majority of loggers as a time reference: when they are all off by the same amount, it is this machine's clock that is wrong.</summary>
 internal sealed class HearLoggers(LinkBoard links, MachineClock machineClock, TimeProvider clock)
 {
     private const string Witness = "多数数采仪";

@@ -7,8 +7,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.Clocks;
 
-/// <summary>自动校时: tells the time (1012) to loggers that ask for it (1013), and to those whose clocks are off. The record of conversations says
-/// when it was told last, so the bounds hold over restarts and programs; two programs that tell it at the same moment both tell it right.</summary>
+/// <summary>自动校时: sends the time (1012) to loggers that ask for it (1013), and to those whose clocks are off. The stored conversations show when it was last
+/// sent, so the limits hold across restarts and programs; if two programs send it at the same moment, both send the right time.</summary>
 internal sealed class SetClocks(
     IServiceScopeFactory scopes,
     IStations stations,
@@ -27,7 +27,7 @@ internal sealed class SetClocks(
     /// <summary>Who sets the clock, as the conversation names it.</summary>
     public const string AskedBy = "系统自动校时";
 
-    // A logger that does not obey, or whose clock runs away again, is not told the whole day.
+    // Limits the attempts for a logger that ignores the command, or whose clock keeps drifting.
     private const int MaxADay = 3;
 
     private static readonly TimeSpan Pause = TimeSpan.FromHours(1),
@@ -70,14 +70,15 @@ internal sealed class SetClocks(
 
     private void Wake() => asked.Release();
 
-    /// <summary>Tells the time to every connected logger that wants or needs it and may have it now.</summary>
+    /// <summary>Sends the time to every connected logger that wants or needs it and may receive it now.</summary>
     /// <returns>Commands sent.</returns>
     public async Task<int> Look(CancellationToken ct)
     {
         await mutex.WaitAsync(ct);
         try
         {
-            // A wrong clock of ours would be passed on to every logger. Theirs are heard at each look, for after a start nobody has heard them yet.
+            // If our own clock were wrong, the error would spread to every logger. It is compared with their clocks on every run, because after a start no
+            // comparison has been made yet.
             loggers.Listen();
             if (hold.IsHeld || machineClock.Doubted() is not null)
                 return 0;
@@ -98,7 +99,7 @@ internal sealed class SetClocks(
         }
     }
 
-    // For whom: empty is the logger itself, else an analyser.
+    // The targets that need the time: an empty string is the logger itself, any other an analyser.
     private IReadOnlyList<string> Due(Link link, DateTimeOffset now)
     {
         var wanted = link.TimeWanted;
@@ -115,7 +116,7 @@ internal sealed class SetClocks(
 
     private bool IsOff(Link link) => link.ClockDifference is { } off && off.Duration() > options.Value.ClockLimit;
 
-    // A clock set while an hour closes makes that hour's value twice, or not at all.
+    // Setting a clock around the full hour would produce that hour's value twice, or not at all.
     private static bool IsNearHour(DateTimeOffset time)
     {
         var past = TimeSpan.FromTicks(time.UtcTicks % TimeSpan.TicksPerHour);
@@ -131,7 +132,7 @@ internal sealed class SetClocks(
         var before = told[(station.MonitorId, polId)].ToList();
         if (before.Any(at => now - at < Pause))
         {
-            // It has just been told; what it asks again is remembered only while its clock is off.
+            // The time was sent recently. A repeated request is remembered only while the logger's clock is off.
             if (!IsOff(link))
                 link.TimeTold(polId);
             return false;
@@ -149,7 +150,8 @@ internal sealed class SetClocks(
             return true;
         }
         log.LogDebug("{Mn} was not told the time: {Why}", station.Mn, why.Code);
-        // Another command is under way: it waits for the next look. An analyser's name that cannot be sent never can.
+        // If another command is under way, the request waits for the next run. An analyser's name that cannot be sent will never succeed, so that request is
+        // dropped.
         if (why.Code == "command-fields")
             link.TimeTold(polId);
         return false;

@@ -36,7 +36,7 @@ internal enum ConversationState
     Interrupted,
 }
 
-/// <summary>A command sent to a logger and all that was said.</summary>
+/// <summary>A command sent to a logger, with the whole exchange that followed.</summary>
 internal sealed class Conversation : IDivisionScoped, IOfEnterprise
 {
     public required string Id { get; init; }

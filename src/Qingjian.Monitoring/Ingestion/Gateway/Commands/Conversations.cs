@@ -9,7 +9,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.Commands;
 
-/// <summary>Commands under way over the connections of this program, one for each logger at a time, and what loggers say to them.</summary>
+/// <summary>Runs commands over the connections of this program, one per logger at a time, and receives the loggers' answers.</summary>
 internal sealed class Conversations(
     IServiceScopeFactory scopes,
     MainDatabase database,
@@ -105,7 +105,7 @@ internal sealed class Conversations(
         {
             await using var scope = scopes.CreateAsyncScope();
             scope.ServiceProvider.GetRequiredService<CallerContext>().Current = askedBy;
-            // The key is durable and accepted before it leaves, so the logger is understood whatever becomes of this conversation.
+            // The new key is stored and accepted before it is sent, so the logger's packets can be decrypted however this conversation ends.
             if (newKey is not null && !await scope.ServiceProvider.GetRequiredService<IMonitorKeys>().Offer(station, newKey.Key, ct))
             {
                 underWay.TryRemove(station.Mn, out _);
@@ -168,7 +168,7 @@ internal sealed class Conversations(
         }
     }
 
-    // Pages of other programs see it go on. That is no act: the record of its end covers all steps.
+    // Lets pages of other programs see the conversation's progress. That is not an action: the audit record of the conversation's end covers all its steps.
     private async Task Show(Talk talk, Task run)
     {
         var shown = (ConversationState.Asking, 0);
@@ -194,7 +194,7 @@ internal sealed class Conversations(
         }
     }
 
-    // Two commands of one millisecond would be one exchange.
+    // Returns a unique QN, because two commands with the same millisecond would be taken for one exchange.
     private DateTime NextQn()
     {
         var now = Times.ToLocal(clock.GetUtcNow()).Ticks / TimeSpan.TicksPerMillisecond;

@@ -15,7 +15,7 @@ internal sealed record KeyCommand(ReadOnlyMemory<byte> Key, DataArea Area)
 
     private static readonly TimeSpan TakenWithin = TimeSpan.FromMinutes(1);
 
-    /// <summary>The fields for a key of our making. One that was sent before is sent again, because the logger may have taken it.</summary>
+    /// <summary>The fields for a key that we generate. A key that was sent before is sent again, because the logger may have adopted it.</summary>
     public static Dictionary<string, string> FieldsFor(Station station, DateTimeOffset now) =>
         new()
         {
@@ -23,7 +23,7 @@ internal sealed record KeyCommand(ReadOnlyMemory<byte> Key, DataArea Area)
             [TimeField] = BeijingTime.ClockOf(now).ToString("yyyyMMddHHmmssfff", CultureInfo.InvariantCulture),
         };
 
-    /// <summary>The command for fields that have passed <see cref="Composition"/>, or why it would betray the key or cut the logger off.</summary>
+    /// <summary>The command for fields that have passed <see cref="Composition"/>, or a refusal if it would expose the key or cut the logger off.</summary>
     public static Outcome<KeyCommand> Of(Station station, StationSession session, IReadOnlyDictionary<string, string> fields)
     {
         if (!station.HasKey)
@@ -34,7 +34,7 @@ internal sealed record KeyCommand(ReadOnlyMemory<byte> Key, DataArea Area)
         var key = text.Length == Sm4Key.Size ? Encoding.ASCII.GetBytes(text) : Convert.FromHexString(text);
         if (station.Key.Span.SequenceEqual(key))
             return Refusal.OfField("command-fields", KeyField, "新密钥与现用的密钥相同，请换一个");
-        // A 9012 alone does not prove that the last key is in use, and a further change would end the one before it.
+        // A 9012 alone does not prove that the last key is in use, and a further change would invalidate the key before it.
         if (session.Key is { } used ? !used.Is(station.Key) : station.KeySentAt is not null)
             return Refusal.Of("key-unsettled", "该数采仪最近的报文用的不是登记的现用密钥，命令未发送；请等它用现用密钥上报后再试");
         var wasNotTaken = DateTimeOffset.FromUnixTimeMilliseconds(session.KeyUsedAt) - station.KeySentAt > TakenWithin;

@@ -3,7 +3,7 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.Commands;
 
-/// <summary>下发命令: which there are, and sending one.</summary>
+/// <summary>下发命令: lists the available commands and sends one.</summary>
 internal static class SendCommand
 {
     internal sealed record Request(int Command, IReadOnlyDictionary<string, string?> Fields);

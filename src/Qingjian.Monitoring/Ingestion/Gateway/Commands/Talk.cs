@@ -3,14 +3,14 @@ using Qingjian.Hj212;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.Commands;
 
-/// <summary>What a logger said that may belong to a conversation.</summary>
+/// <summary>A packet from a logger that may belong to a conversation.</summary>
 internal readonly record struct Heard(int Command, string Qn, int? ReturnCode, string Text, DateTimeOffset At);
 
-/// <summary>One conversation under way: sends, waits, sends again, and notes every step (HJ 212-2017 6.1, table 1). No answer at all is
-/// tried again; an execution that falls silent is not.</summary>
+/// <summary>One running conversation: sends, waits, resends, and records every step (HJ 212-2017 6.1, table 1). A command that gets no answer at all is resent;
+/// one whose execution falls silent is not.</summary>
 internal sealed class Talk(Conversation record, byte[] frame, CommandKind kind, Func<byte[], bool> send, GatewayOptions options, TimeProvider clock)
 {
-    // A time that is sent again is late by then.
+    // A command that sets the time is never resent, because the time would be out of date.
     private readonly int resends = record.Command == 1012 ? 0 : options.CommandResends;
     private readonly Channel<Heard> heard = Channel.CreateBounded<Heard>(new BoundedChannelOptions(1000) { FullMode = BoundedChannelFullMode.DropWrite });
     private readonly List<ConversationStep> steps = [];

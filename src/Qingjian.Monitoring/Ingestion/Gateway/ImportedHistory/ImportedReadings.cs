@@ -6,10 +6,10 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.ImportedHistory;
 
-/// <summary>Imported values as they stand now: of each factor and period what the latest file says that was not taken back.</summary>
+/// <summary>The current imported values: for each factor and period, the value of the latest file that was not undone.</summary>
 internal sealed class ImportedReadings(GatewayDb db, FlagMeanings meanings) : IImportedReadings
 {
-    /// <summary>The periods of an outlet, oldest first, with those of earlier versions.</summary>
+    /// <summary>The periods of an outlet, oldest first, including those that earlier versions imported.</summary>
     public async Task<List<Reading>> Of(string outletId, PeriodKind kind, DateTimeOffset from, DateTimeOffset until, CancellationToken ct)
     {
         var earlier = await db
@@ -40,7 +40,7 @@ internal sealed class ImportedReadings(GatewayDb db, FlagMeanings meanings) : II
         return OnlyJudged(spans, JudgedRows(spans, from, until) is { } rows ? await rows.ToListAsync(ct) : []);
     }
 
-    /// <summary>The same of one outlet, for the models, which read without waiting.</summary>
+    /// <summary>The judged hours and days of one outlet, read synchronously for the models.</summary>
     public IEnumerable<Reading> Judged(string outletId, DateTimeOffset from, DateTimeOffset until)
     {
         var spans = Spans([outletId], from, until).ToList();
@@ -65,7 +65,7 @@ internal sealed class ImportedReadings(GatewayDb db, FlagMeanings meanings) : II
         };
     }
 
-    /// <summary>What a factor was made of.</summary>
+    /// <summary>Converts a factor reading back into the imported value it was built from.</summary>
     public static ImportedValue ValueOf(FactorReading factor) =>
         new(factor.Value, factor.Converted, factor.Total, factor.FlagText == "N" ? null : factor.FlagText, factor.ValidHours);
 
@@ -132,7 +132,7 @@ internal sealed class ImportedReadings(GatewayDb db, FlagMeanings meanings) : II
     private IQueryable<ImportedRow> Rows(List<string> outlets, List<PeriodKind> kinds, DateTimeOffset from, DateTimeOffset until) =>
         db.ImportedRows.AsNoTracking().Where(row => outlets.Contains(row.OutletId) && kinds.Contains(row.Kind) && row.Time >= from && row.Time < until);
 
-    // Null for nearly all outlets, and then nothing more is asked.
+    // Null for nearly all outlets, in which case no further query is made.
     private IQueryable<ImportedRow>? JudgedRows(List<ImportedSpan> spans, DateTimeOffset from, DateTimeOffset until) =>
         spans.Where(span => span.Judged).Select(span => span.OutletId).Distinct().ToList() is [_, ..] outlets
             ? Rows(outlets, [PeriodKind.Hour, PeriodKind.Day], from, until)

@@ -3,12 +3,12 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.ImportedHistory;
 
-/// <summary>What one imported file says of one outlet. It is also the order to judge those days, and remembers how far that has come.</summary>
+/// <summary>The data of one imported file for one outlet. The row also serves as the task of judging those days, and records its progress.</summary>
 internal sealed class ImportedSpan : IDivisionScoped, IOfEnterprise, IVersioned
 {
     public required string OutletId { get; init; }
 
-    /// <summary>Counts the spans of the outlet from 1. Where two speak of one value, the higher counts.</summary>
+    /// <summary>Numbers the spans of the outlet from 1. Where two spans give the same value, the higher rank wins.</summary>
     public int Rank { get; init; }
     public required string Division { get; init; }
     public required string? EnterpriseId { get; init; }
@@ -25,16 +25,16 @@ internal sealed class ImportedSpan : IDivisionScoped, IOfEnterprise, IVersioned
     /// <summary>The bureau has asked for its values to be judged. A value that corrects a judged one is judged without that.</summary>
     public bool Judged { get; set; }
 
-    /// <summary>Its import was taken back. Its rows go once their verdicts are withdrawn.</summary>
+    /// <summary>Its import was undone. Its rows are deleted once their verdicts are withdrawn.</summary>
     public bool Undone { get; set; }
 
-    /// <summary>The first day that still has to be looked at; null when none has.</summary>
+    /// <summary>The first day that still has to be processed; null when none remains.</summary>
     public DateOnly? NextDay { get; set; }
 
     /// <summary>When that day is looked at; null when nothing is due.</summary>
     public DateTimeOffset? DueAt { get; set; }
 
-    /// <summary>When its days were last judged to the end. Means and models follow by it.</summary>
+    /// <summary>When judging of its days last finished. Means and models use this time to find what to recalculate.</summary>
     public DateTimeOffset? JudgedAt { get; set; }
     public long Version { get; set; }
 }
@@ -48,7 +48,7 @@ internal sealed class ImportedRow
     /// <summary>Start of the period.</summary>
     public DateTimeOffset Time { get; init; }
 
-    /// <summary>Of its span.</summary>
+    /// <summary>The rank of its span.</summary>
     public int Rank { get; init; }
 
     /// <summary>Counts the rows of its span from 1; a table may have a row for each factor of a period.</summary>
@@ -75,8 +75,8 @@ internal sealed record ImportedValue(
     [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] int? Hours = null
 )
 {
-    /// <summary>This value with what an earlier file said besides, such as the converted value beside a measured one. Nothing is kept of an earlier value that
-    /// this one contradicts: its converted value would be as wrong as its measured one.</summary>
+    /// <summary>Merges this value with the fields of an earlier file, such as a converted value to go with a measured one. Nothing is kept of an earlier value
+    /// that this one contradicts, because its converted value would be as wrong as its measured one.</summary>
     public ImportedValue Over(ImportedValue? earlier) =>
         earlier is null || (Value ?? Converted ?? Total) is null || Differ(Value, earlier.Value) || Differ(Converted, earlier.Converted)
             ? this

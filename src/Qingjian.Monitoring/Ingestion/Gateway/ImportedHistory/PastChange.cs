@@ -2,7 +2,7 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.ImportedHistory;
 
-/// <summary>That a period was imported or changed. The store itself adds the row (<c>0390-past-change</c>).</summary>
+/// <summary>Records that a period was imported or changed. The database itself adds the row (<c>0390-past-change</c>).</summary>
 internal sealed class PastChange
 {
     public long Position { get; init; }

@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Undo;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.ImportedHistory;
 
-/// <summary>Imported readings keep their outlet; the log of their changes does not.</summary>
+/// <summary>Imported readings prevent the import of their outlet from being undone; the log of their changes does not.</summary>
 internal sealed class UndoOutletOfReadings : UndoRule
 {
     public override string Table => "registry_outlet";

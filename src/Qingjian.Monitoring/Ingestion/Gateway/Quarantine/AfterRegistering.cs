@@ -31,7 +31,7 @@ internal static class AfterRegistering
         CancellationToken ct
     )
     {
-        // It may have been registered through another program of the house.
+        // The monitor may have been registered through another program of the installation.
         if (visible.Find(monitor) is null)
             await stations.Refresh(ct);
         if (visible.Find(monitor) is not { } station)
@@ -42,7 +42,7 @@ internal static class AfterRegistering
             await db.Commit(new AuditRecord("quarantine.release", "monitor", monitor, TextOf(station.Mn, result)), ct);
             live.Raise("quarantine");
         }
-        // The fact of the registration may have let some in before us.
+        // The handler of the registration event may have released some packets already.
         var released = raw.CountQuarantine(new QuarantineQuery { Mn = station.Mn, State = QuarantineState.Released });
         var dropped = (await KeepDropped.Read(links.Strangers, db, ct)).Where(one => one.Mn == station.Mn).Sum(one => one.Packets);
         return new CameIn(

@@ -6,8 +6,8 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.Quarantine;
 
-/// <summary>What was refused and not answered, and who knocks without being registered. A stranger belongs to no area yet: every
-/// engineer sees it; packets of a registered monitor are seen in its area only.</summary>
+/// <summary>Lists refused, unanswered packets and unregistered senders. An unregistered sender belongs to no area yet, so every engineer sees it; packets of a
+/// registered monitor are visible only in its area.</summary>
 internal static class ListQuarantine
 {
     internal sealed record HeldRow(
@@ -99,7 +99,7 @@ internal static class ListQuarantine
         quarantine.MapGet("/{id}", Open).Requires(Permission.ManageMonitors).WithSummary("隔离报文详情");
     }
 
-    // Few packets are ever held at once; the words of the search box and the caller's area are looked for among the newest.
+    // Few packets are ever held at once, so the search text and the caller's area are matched in memory against the newest entries.
     private static List<QuarantineEntry> Found(ListQuery query, Filter filter, IRawStore raw, IStations stations, VisibleStations visible) =>
         [
             .. raw.ListQuarantine(
@@ -155,7 +155,7 @@ internal static class ListQuarantine
         return new HeldFile(Row(entry, stations), ListPackets.Masked(reports), entry.Reason == "suffix-unknown" ? SuffixOf(entry.Bytes, reports) : null);
     }
 
-    // The refusal points behind the first hyphen of the name.
+    // The offset of the refusal points just after the first hyphen of the field name.
     private static string? SuffixOf(ReadOnlySpan<byte> packet, IReadOnlyList<InspectionReport> reports) =>
         reports is [{ Refusal.Offset: >= 0 and var at }, ..] && at < packet.Length && packet[at..].IndexOf((byte)'=') is > 0 and var length
             ? Encoding.ASCII.GetString(packet.Slice(at, length)).Trim() is var suffix && Terms.MayBeSuffix(suffix)

@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Ingestion.Gateway.Quarantine;
 
-/// <summary>A maker's own suffix an engineer has let in.</summary>
+/// <summary>A maker's own suffix that an engineer has allowed.</summary>
 internal sealed class MakersSuffix
 {
     /// <summary>The suffix as it stands on the wire.</summary>

@@ -9,12 +9,12 @@ internal static class ReleaseQuarantined
 {
     private const int MaxPlain = 20_000;
 
-    /// <param name="AllowTime">The device time was looked at and may stand though it lies outside the window.</param>
+    /// <param name="AllowTime">The device time has been reviewed and is accepted although it is outside the window.</param>
     /// <param name="AllowPlain">Plain packets of loggers that have a key were verified to be theirs.</param>
-    /// <param name="PlainOf">MNs whose held plain packets are meant too, up to 20,000 packets in one call.</param>
+    /// <param name="PlainOf">MNs whose quarantined unencrypted packets are included too, up to 20,000 packets in one call.</param>
     internal sealed record Release(IReadOnlyList<string?> Ids, bool AllowTime, string Reason, bool AllowPlain = false, IReadOnlyList<string?>? PlainOf = null);
 
-    /// <param name="PlainOf">MNs whose held plain packets are meant too, up to 20,000 packets in one call.</param>
+    /// <param name="PlainOf">MNs whose quarantined unencrypted packets are included too, up to 20,000 packets in one call.</param>
     internal sealed record Dismiss(IReadOnlyList<string?> Ids, string Reason, IReadOnlyList<string?>? PlainOf = null);
 
     internal sealed record KnowSuffix(string Suffix, string Note);
@@ -120,7 +120,7 @@ internal static class ReleaseQuarantined
     private static async Task<Ok<List<MakersSuffix>>> Suffixes(GatewayDb db, CancellationToken ct) =>
         TypedResults.Ok(await db.MakersSuffixes.AsNoTracking().OrderBy(row => row.Id).ToListAsync(ct));
 
-    // A null is passed over like any id that names nothing: a refusal at the commit would come after the packets have moved.
+    // A null id is skipped like any unknown id, because a refusal at the commit would come after the packets have already been moved.
     private static List<QuarantineEntry> Find(
         IReadOnlyList<string?> ids,
         IReadOnlyList<string?>? plainOf,
@@ -145,7 +145,7 @@ internal static class ReleaseQuarantined
         ];
 }
 
-/// <summary>登记即释放: what was held of an unknown MN is stored once it is registered.</summary>
+/// <summary>登记即释放: the quarantined packets of an unknown MN are stored once the MN is registered.</summary>
 [StoredName("Qingjian.Monitoring.Gateway.Quarantine.ReleaseRegistered", Title = "放行已登记数采仪的报文")]
 internal sealed class ReleaseRegistered(ReplayQuarantined replay, IStations stations, GatewayDb db, LiveSignals live) : IHandle<MonitorRegistered>
 {
@@ -153,7 +153,7 @@ internal sealed class ReleaseRegistered(ReplayQuarantined replay, IStations stat
     {
         await stations.Refresh(ct);
         var result = await replay.RunFor(message.Mn, ct);
-        // The receipt of the fact is written with this record.
+        // The receipt of the event is written with this record.
         await db.Commit(new AuditRecord("quarantine.release", "monitor", message.MonitorId, AfterRegistering.TextOf(message.Mn, result)), ct);
         live.Raise("quarantine");
     }

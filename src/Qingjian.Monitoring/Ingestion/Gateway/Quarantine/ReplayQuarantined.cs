@@ -9,8 +9,8 @@ namespace Qingjian.Monitoring.Ingestion.Gateway.Quarantine;
 /// <param name="StillHeld">Packets refused again, by reason.</param>
 internal sealed record ReplayResult(int Released, IReadOnlyDictionary<string, int> StillHeld);
 
-/// <summary>Puts held bytes through admission again under today's registry and names. What passes is stored with the time it was received,
-/// marked as released; nobody is answered, the logger is not there to hear it.</summary>
+/// <summary>Puts quarantined bytes through admission again under the current registry and names. Admitted packets are stored with their original time of
+/// reception and marked as released. No answer is sent, because the logger is no longer waiting for one.</summary>
 internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, IStations stations, ProtocolRules rules, TimeProvider clock) : IDisposable
 {
     private const int AtOnce = 1000;
@@ -18,8 +18,8 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
 
     private long? generationSeen;
 
-    /// <summary>Everything that was held for a lost sealing key, of the loggers whose secrets open again. It looks only when the loggers have been read
-    /// anew, as they are at each start.</summary>
+    /// <summary>Replays the packets quarantined because of a lost sealing key, for the loggers whose secrets can be decrypted again. It runs only when the
+    /// loggers have been reloaded, as they are at each start.</summary>
     /// <returns>Packets now stored.</returns>
     public async Task<int> RunForFoundKeys(CancellationToken ct)
     {
@@ -49,7 +49,8 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
         }
     }
 
-    /// <summary>Everything held of one MN, once it is registered. Who registered it and the fact of it may ask at the same time.</summary>
+    /// <summary>Replays everything held of one MN, once it is registered. The user who registered it and the handler of the registration event may call this at
+    /// the same time.</summary>
     public async Task<ReplayResult> RunFor(string mn, CancellationToken ct)
     {
         await mutex.WaitAsync(ct);
@@ -63,7 +64,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
         }
     }
 
-    /// <param name="allowTime">A person has looked at the device time and lets it stand.</param>
+    /// <param name="allowTime">A person has reviewed the device time and accepts it.</param>
     /// <param name="allowPlain">A person vouches for plain packets of loggers that have a key.</param>
     public async Task<ReplayResult> Run(IReadOnlyList<QuarantineEntry> held, bool allowTime, CancellationToken ct, bool allowPlain = false)
     {
@@ -90,7 +91,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
         return new ReplayResult(released, refused);
     }
 
-    /// <summary>All held entries that match, oldest first, at most 10,000.</summary>
+    /// <summary>The held entries that match, newest first, at most 10,000.</summary>
     public IReadOnlyList<QuarantineEntry> Held(string? mn, string? reason) =>
         raw.ListQuarantine(
             new QuarantineQuery
@@ -111,7 +112,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
         if (rules.Reader.TryRead(frame.Segment, out var packet) == PacketStatus.Refused)
             return packet.Fault.Entry.Code;
         var station = stations.Find(packet.Mn);
-        // The window is about the moment of reception, not of release.
+        // The time window is checked against the moment of reception, not of release.
         var at = DateTimeOffset.FromUnixTimeMilliseconds(entry.ReceivedAt);
         var admission = AdmitPacket.Decide(frame, packet, station, rules.Rulings, at, allowPlain);
         if (!admission.IsAdmitted && !(allowTime && admission.Reason == RefusalReasons.OutsideTimeWindow))
@@ -122,7 +123,7 @@ internal sealed class ReplayQuarantined(IRawStore raw, GatewayService gateway, I
         return null;
     }
 
-    /// <summary>Now, for callers that write who did it.</summary>
+    /// <summary>The current time, for callers that record who released the packets.</summary>
     public DateTimeOffset Now => clock.GetUtcNow();
 
     public void Dispose() => mutex.Dispose();

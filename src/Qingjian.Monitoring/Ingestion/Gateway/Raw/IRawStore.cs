@@ -7,24 +7,24 @@ namespace Qingjian.Monitoring.Ingestion.Gateway.Raw;
 internal interface IRawStore : IDisposable
 {
     /// <summary>Writes the whole batch in one transaction and returns when it is durable; each entry then has its outcome and id.</summary>
-    /// <exception cref="StoreException">Nothing of the batch is promised; <see cref="Reopen"/> before the next commit.</exception>
+    /// <exception cref="StoreException">No part of the batch is guaranteed to be stored; call <see cref="Reopen"/> before the next commit.</exception>
     void Commit(RawBatch batch);
 
     /// <summary>After a failed commit: closes the handles, opens them anew and reads back what is there.</summary>
     void Reopen();
 
-    /// <summary>Commits one line to show that the store takes writes.</summary>
+    /// <summary>Commits one row to prove that the store accepts writes.</summary>
     /// <param name="now">Unix milliseconds UTC.</param>
     void Prove(long now);
 
     /// <summary>The newest committed chunk, 0 when there is none.</summary>
     long LastChunk { get; }
 
-    /// <summary>The first stored stretch of packets whose chunk is greater than <paramref name="after"/>, whichever program stored it. None that is
-    /// committed later has a lower number. A damaged one comes without packets.</summary>
+    /// <summary>The first stored stretch of packets whose chunk is greater than <paramref name="after"/>, whichever program stored it. No chunk committed later
+    /// has a lower number. A damaged chunk is returned without packets.</summary>
     RawChunk? Next(long after);
 
-    /// <summary>What it reads by, which knows the damage that was met.</summary>
+    /// <summary>The store's block reader, which remembers the damage it has met.</summary>
     RawBlocks Blocks { get; }
 
     RawPacket? Find(RawId id) => Find([id]) is [var packet] ? packet : null;
@@ -49,7 +49,8 @@ internal interface IRawStore : IDisposable
     /// <summary>Packs plain chunks received before <paramref name="before"/> (Unix ms) into compressed blocks; returns how many packets moved.</summary>
     int Repack(long before, CancellationToken ct);
 
-    /// <summary>Forgets what was received before (Unix ms), as far as whole months allow; quarantine by its own bound. Spared months stay.</summary>
+    /// <summary>Deletes packets received before the given time (Unix ms), in whole months, and quarantined bytes by their own cut-off. Spared months
+    /// remain.</summary>
     void Drop(long packetsBefore, long quarantineBefore, IReadOnlySet<Month>? spared = null);
 
     long BytesOnDisk();

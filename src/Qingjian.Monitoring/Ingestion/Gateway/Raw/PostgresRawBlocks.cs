@@ -17,7 +17,7 @@ internal sealed class PostgresRawBlocks(PostgresServers source) : RawBlocks
         return After(connection, commit);
     }
 
-    // The block that the position lies in may reach beyond it.
+    // The block that contains the position may extend beyond it.
     public RawChunk? After(NpgsqlConnection connection, long commit) =>
         Read(connection, $"monitoring.raw_chunk WHERE last > $1 AND first >= coalesce((SELECT first FROM {UpTo}), $1) ORDER BY first LIMIT 1", commit)
             .FirstOrDefault();
@@ -28,14 +28,14 @@ internal sealed class PostgresRawBlocks(PostgresServers source) : RawBlocks
         return Read(connection, UpTo, commit).Find(chunk => chunk.Last >= commit);
     }
 
-    /// <param name="from">The query from its table on.</param>
+    /// <param name="from">The part of the query that follows FROM.</param>
     public List<RawChunk> Read(NpgsqlConnection connection, string from, params object[] values)
     {
         try
         {
             return Rows(connection, $"SELECT {Columns}, bytes FROM {from}", values).ConvertAll(each => Open(each.Row, each.Bytes, Stations));
         }
-        // Long bytes lie apart from their rows, so the rows can still be read, and then the bytes of each alone.
+        // Large byte values are stored apart from their rows, so the rows can still be read, and then the bytes of each row separately.
         catch (PostgresException fault) when (fault.IsDamage())
         {
             connection.OpenAgain();

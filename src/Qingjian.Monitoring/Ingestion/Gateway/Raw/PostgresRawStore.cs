@@ -31,7 +31,8 @@ internal sealed class PostgresRawStore : IRawStore
 
     private const string Head = "SELECT coalesce((SELECT last FROM monitoring.raw_chunk ORDER BY first DESC LIMIT 1), 0)";
 
-    // After a wrong guess that packets are new, so many batches ask first: a logger that repeats its past goes on doing so.
+    // After wrongly assuming that packets are new, this many batches look up their keys first, because a logger that resends old packets tends to keep doing
+    // so.
     private const int WaryBatches = 50;
     private int wary;
 
@@ -43,13 +44,13 @@ internal sealed class PostgresRawStore : IRawStore
     private readonly HighWater<int> newest = new();
     private PostgresWriter? writer;
 
-    // The newest chunk as the writer knows it, and the newest that is known to outlive a fail-over.
+    // The newest chunk as the writer knows it, and the newest that is known to survive a fail-over.
     private long lastChunk,
         sureChunk,
         lastQuarantine;
 
-    /// <param name="source">To read by.</param>
-    /// <param name="cluster">The house, where other programs write it too.</param>
+    /// <param name="source">The servers to read from.</param>
+    /// <param name="cluster">The main database, where other programs write to this store too.</param>
     public PostgresRawStore(PostgresServers source, MainDatabase? cluster = null)
     {
         (this.source, this.cluster) = (source, cluster);
@@ -123,12 +124,12 @@ internal sealed class PostgresRawStore : IRawStore
         var last = WriteFresh(batch, numbers, fresh);
         foreach (var entry in batch.Quarantined)
             Insert(entry);
-        // Repeats alone are answered on the strength of earlier rows, which may never have reached a standby.
+        // A batch of only repeats is answered because of earlier rows, which may never have reached a standby.
         transaction.CommitSurely(wrote: fresh.Count + batch.Quarantined.Count > 0);
         Interlocked.Exchange(ref sureChunk, lastChunk = last);
     }
 
-    // A line that broke while nothing came costs no packet: none has been written yet.
+    // A connection that broke while idle is simply reopened. No packet is lost, because none has been written yet.
     private NpgsqlTransaction Begin(RawBatch batch)
     {
         if (writer is null)
@@ -164,7 +165,7 @@ internal sealed class PostgresRawStore : IRawStore
         foreach (ref readonly var entry in batch.Entries)
         {
             received.Add(Month.OfInstant(entry.ReceivedAt));
-            // Wild clocks go to the rest partition, until their month is made.
+            // Packets with implausible times go to the default partition until a partition for their month is created.
             if (Math.Abs(entry.QnTime - entry.ReceivedAt) < 400L * 86_400_000)
                 sent.Add(Month.OfLocal(entry.QnTime));
         }
@@ -174,7 +175,8 @@ internal sealed class PostgresRawStore : IRawStore
             writer!.Partition("monitoring.raw_packet", month, "monitoring.raw_packet_rest", "qn");
     }
 
-    // Sorts into new, repeat and conflict; the fresh ones get their ids. One writer at a time, so what is not there now comes from nobody else.
+    // Classifies entries as new, repeat or conflict, and gives ids to those to be stored. There is only one writer at a time, so nobody else can add a key that
+    // is missing now.
     private static List<(int Index, int Revision)> Sort(
         RawBatch batch,
         int[] numbers,
@@ -326,7 +328,7 @@ internal sealed class PostgresRawStore : IRawStore
             return null;
         using var connection = source.OpenConnection();
         var chunk = blocks.After(connection, after);
-        // Whoever reads keeps his position, so he is given nothing that a fail-over could take back and number anew.
+        // Readers store their position, so they must not be given a chunk that a fail-over could roll back and renumber.
         if (cluster is not null && chunk?.Last > Interlocked.Read(ref sureChunk))
         {
             using var head = connection.Command(Head);

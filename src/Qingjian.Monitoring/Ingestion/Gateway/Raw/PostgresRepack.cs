@@ -9,7 +9,7 @@ internal static class PostgresRepack
 {
     private const int BlockBytes = 2 * 1024 * 1024;
 
-    // The server sends every row of an answer, read or not: so it is asked only for those that fill a block.
+    // The server sends every row of a result whether it is read or not, so the query selects only enough rows to fill a block.
     private static readonly string Waiting = $"""
         (SELECT *, sum(plain_length) OVER (ORDER BY first) - plain_length AS ahead FROM monitoring.raw_chunk
             WHERE first > $1 AND NOT packed AND received_until < $2 ORDER BY first LIMIT 2000) waiting

@@ -9,7 +9,7 @@ internal enum QuarantineState
     [Label("已释放", Tone.Good)]
     Released = 1,
 
-    /// <summary>Looked at and put aside.</summary>
+    /// <summary>Reviewed and dismissed.</summary>
     [Label("已忽略", Tone.Paused)]
     Dismissed = 2,
 }
@@ -17,7 +17,7 @@ internal enum QuarantineState
 /// <summary>Bytes that were refused and not answered.</summary>
 /// <param name="ReceivedAt">Unix milliseconds UTC.</param>
 /// <param name="Reason">Code of the refusal.</param>
-/// <param name="Detail">What exactly, in Chinese, with the byte where it was seen.</param>
+/// <param name="Detail">The exact fault, in Chinese, with the byte at which it was found.</param>
 /// <param name="Mn">As far as it could be read, else empty.</param>
 internal sealed record QuarantineEntry(long ReceivedAt, byte[] Peer, string Reason, string Detail, string Mn, int Cn, byte[] Bytes)
 {
@@ -41,7 +41,7 @@ internal sealed record QuarantineQuery
     public int Skip { get; init; }
     public int Take { get; init; } = 20;
 
-    /// <summary>The plain packets of a logger with a key about which nobody has decided.</summary>
+    /// <summary>A query for the unencrypted packets of a logger with a key on which nobody has decided yet.</summary>
     public static QuarantineQuery PlainOf(string mn) =>
         new()
         {

@@ -27,7 +27,7 @@ internal struct RawEntry
     public RawOutcome Outcome;
     public RawId Id;
 
-    /// <summary>Who is told after the commit; the store does not look at it.</summary>
+    /// <summary>The object to notify after the commit; the store ignores it.</summary>
     public object? Owner;
 
     /// <summary>The line it came over; the store does not look at it.</summary>

@@ -11,7 +11,7 @@ internal abstract class RawBlocks
 
     public IEnumerable<RawChunk> Damaged => damaged.Select(each => each.Value);
 
-    /// <summary>Whether a packet that was just looked for lies in a damaged chunk.</summary>
+    /// <summary>Whether a packet that was just looked up is in a damaged chunk.</summary>
     public bool IsDamaged(RawId id) => Damaged.Any(chunk => chunk.First <= id.Chunk && id.Chunk <= chunk.Last);
 
     /// <summary>The first chunk that reaches beyond a commit.</summary>
@@ -20,7 +20,7 @@ internal abstract class RawBlocks
     /// <summary>The chunk that holds a commit.</summary>
     public abstract RawChunk? Holding(long commit);
 
-    /// <summary>The month with which retention would delete a chunk, and until when the chunk before it was received; null where none is known.</summary>
+    /// <summary>The month with which retention would delete a chunk, and the last reception time of the preceding chunk, which is null where unknown.</summary>
     public abstract (Month Month, long? ReceivedBefore) PlaceOf(RawChunk chunk);
 
     /// <summary>The ids of the packets of some chunks, from the table of keys. That has no index on them, so it is read whole.</summary>

@@ -16,16 +16,16 @@ internal sealed record RawChunk(long First, long Last, ReadOnlyMemory<byte> Byte
     private const int MaxBytes = 256 * 1024 * 1024;
     private static readonly long LastInstant = DateTimeOffset.MaxValue.AddDays(-1).ToUnixTimeMilliseconds();
 
-    /// <summary>Its stored bytes cannot be read. It then has no packets, and a reader goes on behind <see cref="Last"/>.</summary>
+    /// <summary>True when its stored bytes cannot be read. The chunk then has no packets, and a reader continues after <see cref="Last"/>.</summary>
     public bool IsDamaged => Bytes.IsEmpty;
 
-    /// <summary>What people know it by.</summary>
+    /// <summary>The name shown to users.</summary>
     public string Name => $"报文块 {First}";
 
     /// <summary>Reception of its newest packet, Unix milliseconds UTC.</summary>
     public long ReceivedUntil { get; init; }
 
-    /// <summary>It was stored with a check sum, which fits. Plain commits, and blocks that earlier versions packed, have none.</summary>
+    /// <summary>True when it was stored with a check sum, which matches. Plain commits, and blocks that earlier versions packed, have none.</summary>
     public bool HasSum { get; init; }
 
     /// <summary>The chunk of a stored row. Damage never throws.</summary>
@@ -88,7 +88,8 @@ internal sealed record RawChunk(long First, long Last, ReadOnlyMemory<byte> Byte
             to.Write(batch.FrameOf(in entries[index]));
     }
 
-    /// <summary>Brotli, and behind it the CRC-32C of the plain bytes: Brotli has no check sum, and unpacks many a changed bit into other packets.</summary>
+    /// <summary>Compresses with Brotli and appends the CRC-32C of the plain bytes. Brotli has no check sum, so a changed bit often decompresses into different
+    /// packets.</summary>
     public static byte[] Compress(ReadOnlySpan<byte> plain)
     {
         var packed = new byte[BrotliEncoder.GetMaxCompressedLength(plain.Length) + sizeof(uint)];

@@ -1,6 +1,6 @@
 namespace Qingjian.Monitoring.Ingestion.Gateway.Raw;
 
-/// <summary>What was let pass, or is worth knowing, about one stored packet.</summary>
+/// <summary>The deviations tolerated in one stored packet, and other facts worth knowing about it.</summary>
 [Flags]
 internal enum RawMarks
 {

@@ -2,7 +2,7 @@ using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.Raw;
 
-/// <summary>Looks into the quarantine tables of all months. The rare changes use a connection of their own and wait for the writer's turn.</summary>
+/// <summary>Looks into the quarantine tables of all months. The rare changes use a connection of their own and wait for the write lock.</summary>
 internal static class SqliteQuarantine
 {
     private const string Where = """

@@ -2,7 +2,8 @@ using Qingjian.Monitoring.Ingestion.Storage;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.Raw;
 
-/// <summary>The chunks of the month files. A row is read apart from its bytes, so that a broken page among those still leaves its numbers.</summary>
+/// <summary>The chunks of the month files. A row is read separately from its bytes, so that a broken page in the bytes still leaves the row's numbers
+/// readable.</summary>
 internal sealed class SqliteRawBlocks(MonthFiles files) : RawBlocks
 {
     public const string Rows = "SELECT first, last, received_until, plain_length, packed FROM chunk";

@@ -55,7 +55,8 @@ internal sealed class SqliteRawFile : IDisposable
 
     internal const string FindSql = "SELECT rev, id, hash FROM packet WHERE qn=?1 AND station=?2 AND cn=?3 AND pno=?4 ORDER BY rev";
 
-    /// <summary>One transaction: keys, frames of what is new, quarantine. <paramref name="earlier"/> answers for last month.</summary>
+    /// <summary>Writes the keys, the frames of new packets and the quarantine entries in one transaction. <paramref name="earlier"/> looks up keys in the
+    /// previous month.</summary>
     /// <returns>The number of the last chunk used.</returns>
     public long Commit(RawBatch batch, long lastChunk, SqliteRawLookup? earlier)
     {
@@ -104,7 +105,7 @@ internal sealed class SqliteRawFile : IDisposable
         if (Insert(in entry, station, id, 0, hash))
         {
             entry.Outcome = RawOutcome.Stored;
-            // The same key lay in last month's file with other bytes.
+            // The same key is in last month's file with different bytes.
             if (earlier is { FoundOtherBytes: true })
                 MarkConflict(ref entry);
             entry.Id = id;

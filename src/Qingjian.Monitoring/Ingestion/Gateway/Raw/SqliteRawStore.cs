@@ -16,8 +16,9 @@ internal sealed class SqliteRawStore : IRawStore
     private long lastChunk;
     private bool hasPackets;
 
-    /// <param name="folder">Of the files.</param>
-    /// <param name="used">A chunk that readings were made of. Should a disk have lost it, its number is not given again: they would skip the new one.</param>
+    /// <param name="folder">The folder of the files.</param>
+    /// <param name="used">The last chunk that was turned into readings. If a disk has lost it, its number is not reused, because the new chunk would then be
+    /// skipped.</param>
     public SqliteRawStore(string folder, long used = 0)
     {
         (this.folder, lastChunk) = (folder, used);
@@ -85,7 +86,7 @@ internal sealed class SqliteRawStore : IRawStore
 
     public void Prove(long now)
     {
-        // A start is not refused for want of room: people have to sign in.
+        // The start is not refused for lack of disk space, because people have to be able to sign in.
         if (hasPackets)
             DiskReserve.DemandForPackets(folder);
         if (current is null)

@@ -33,8 +33,8 @@ internal static class PacketDigest
         return found;
     }
 
-    /// <summary>Whether the packets of a seal are still those it was made of, and where one of them stands.</summary>
-    /// <returns>Place from 1, 0 when the packet is not among them; and in Chinese which of them lie in damaged blocks, null for none.</returns>
+    /// <summary>Whether the packets of a seal are unchanged, and the position of one packet among them.</summary>
+    /// <returns>The position from 1, or 0 when the packet is not among them; and a Chinese sentence on the packets in damaged blocks, null for none.</returns>
     public static (bool Intact, int Place, string? Unreadable) Check(IRawStore raw, RawSeal seal, RawId packet)
     {
         var found = Between(raw, new RawId(seal.FirstPacket), new RawId(seal.LastPacket));
@@ -44,7 +44,7 @@ internal static class PacketDigest
         if (damaged.Count > 0 && found.Count < seal.Packets)
         {
             var blocks = string.Join('、', damaged.OrderBy(chunk => chunk.First).Select(chunk => chunk.Name));
-            // Behind a gap the place is not known.
+            // After a gap the position is unknown.
             var place = damaged.Exists(chunk => chunk.First < packet.Chunk) ? 0 : found.FindIndex(one => one.Id == packet) + 1;
             return (false, place, $"本批 {seal.Packets} 条中有 {seal.Packets - found.Count} 条在已损坏的{blocks} 里，读不出来");
         }

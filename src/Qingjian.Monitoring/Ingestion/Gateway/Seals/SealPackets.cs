@@ -3,8 +3,8 @@ using Qingjian.Platform.Files.EvidenceLog;
 
 namespace Qingjian.Monitoring.Ingestion.Gateway.Seals;
 
-/// <summary>原始报文存证: once a minute the packets stored since enter the evidence log as roots over at most a thousand each.
-/// Changing, adding or taking away a packet afterwards no longer fits its root.</summary>
+/// <summary>原始报文存证: once a minute, the newly stored packets enter the evidence log as roots over at most a thousand packets each. A packet changed, added or
+/// removed afterwards no longer matches its root.</summary>
 [Job("原始报文存证")]
 internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurringJob
 {
@@ -25,7 +25,7 @@ internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurringJob
         var open = new List<(RawId Id, string Digest)>(MaxPackets);
         for (var at = new RawId(after).Chunk - 1; seals.Count < SealsAtOnce && raw.Next(Math.Max(0, at)) is { } chunk; at = chunk.Last)
         {
-            // No seal spans packets that it could not read: it would no longer fit if they were put back.
+            // A seal never spans unreadable packets, because it would no longer match if they were restored.
             if (chunk.IsDamaged && open.Count > 0)
                 Close(open, seals);
             foreach (var packet in chunk)
@@ -53,7 +53,7 @@ internal sealed class SealPackets(IRawStore raw, GatewayDb db) : IRecurringJob
         }
         catch (DbUpdateException)
         {
-            // Another program sealed from the same packet on, as happens while the lead changes hands. This one goes on behind its seals.
+            // Another program sealed from the same packet, as happens while the lead changes hands. This program continues after the other's seals.
             await db.DiscardChanges();
             if (await LastSealed(ct) > after)
                 return true;

@@ -8,8 +8,8 @@ using LimitPeriod = Qingjian.Judgement.Limits.LimitPeriod;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
-/// <summary>Judges a past day twice, by the rules in force and with a draft beside them, from the same values, marks and reviews, gathered once.
-/// Both by the rules of the draft's first day, so that nothing but the draft makes the difference.</summary>
+/// <summary>Judges a past day twice, by the rules in force and with a draft added, from the same values, marks and reviews, gathered once. Both use the rules
+/// of the draft's first day, so that only the draft makes the difference.</summary>
 internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHours gather, JudgeDays days, JudgeFurnace furnaces)
 {
     private static readonly (string, string, string) NoLimit = (
@@ -18,10 +18,10 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
         "按草案，该因子没有适用的限值，不作判定。"
     );
 
-    /// <summary>What a book makes of an outlet and day.</summary>
+    /// <summary>The result of judging an outlet and day by one rulebook.</summary>
     /// <param name="Law">Null where nothing of the outlet is judged by it.</param>
-    /// <param name="Hours">Values by factor, with the marks as it lays them.</param>
-    /// <param name="Furnace">What it judges of the furnace; empty where the draft does not touch furnaces.</param>
+    /// <param name="Hours">Values by factor, with the marks as that rulebook applies them.</param>
+    /// <param name="Furnace">The verdicts on the furnace; empty where the draft does not touch furnaces.</param>
     private sealed record Side(OutletLaw? Law, IReadOnlyDictionary<string, List<HourValue>> Hours, IReadOnlyList<Verdict> Furnace)
     {
         public Dictionary<(LimitPeriod Period, DateTime Start, string Factor), Brief> Briefs { get; } = Of(Law, Hours, Furnace);
@@ -42,15 +42,15 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
     /// <summary>A day judged twice.</summary>
     /// <param name="Count">How many verdicts there are on the day.</param>
     /// <param name="Differing">Those that differ.</param>
-    /// <param name="Was">Exceedances by the rules in force: what spans of days are made of.</param>
-    /// <param name="Would">The same with the draft.</param>
-    /// <param name="Over">The outlets that exceeded by either.</param>
+    /// <param name="Was">Exceedances by the rules in force, from which the spans of days are judged.</param>
+    /// <param name="Would">Exceedances with the draft.</param>
+    /// <param name="Over">The outlets that exceeded on either side.</param>
     public sealed record Compared(int Count, List<DraftDifference> Differing, List<SpanExceedance> Was, List<SpanExceedance> Would, List<OutletDuties> Over);
 
     /// <summary>How many verdicts there are on the day, and those that differ.</summary>
     /// <param name="trial">Which draft, and whose outlets.</param>
     /// <param name="present">The rules in force.</param>
-    /// <param name="drafted">The same with the draft.</param>
+    /// <param name="drafted">Exceedances with the draft.</param>
     /// <param name="rulesOf">The draft's first day.</param>
     /// <param name="day">Beijing day of the data.</param>
     /// <param name="ct">Cancels.</param>
@@ -61,7 +61,7 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
             .Values.Where(duty => duty.Outlet.Division.StartsWith(prefix, StringComparison.Ordinal))
             .ToList();
         var outlets = duties.ConvertAll(duty => duty.Outlet.Id);
-        // Only a rule of furnaces lays marks in another way.
+        // Only an incineration rule changes how marks are applied.
         var known = present.Rules.Select(rule => rule.Digest).ToHashSet();
         var changed = drafted.Rules.Where(rule => !known.Contains(rule.Digest)).ToList();
         var ofFurnaces = changed.Exists(rule => rule.Kind == "incineration");
@@ -70,7 +70,7 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
         var first = JudgedRow.SlotOf(LimitPeriod.Hour, day.ToDateTime(TimeOnly.MinValue));
         var rows = (await new JudgedRows(db).Read(LimitPeriod.Hour, outlets, first, first + 23, ct)).Values.ToLookup(row => row.OutletId);
 
-        // A draft that speaks of spans only judges every hour and day as before.
+        // A draft that concerns only spans leaves the verdict on every hour and day unchanged.
         var ofDays = !changed.TrueForAll(rule => CompareSpans.OwnKinds.Contains(rule.Kind));
         var (compared, differing, wasOver, wouldOver) = (0, new List<DraftDifference>(), new List<SpanExceedance>(), new List<SpanExceedance>());
         foreach (var duty in duties)
@@ -166,7 +166,7 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
     private static Brief? Of(Dictionary<(LimitPeriod, DateTime, string), Brief> briefs, (LimitPeriod, DateTime, string) key) =>
         briefs.TryGetValue(key, out var brief) ? brief : null;
 
-    // Only what differs is put into words.
+    // The full verdict with its sentence is built only for results that are reported.
     private static Verdict? Whole(Side side, (LimitPeriod Period, DateTime Start, string Factor) key)
     {
         if (side.Law is not { } law || !side.Briefs.ContainsKey(key))
@@ -191,7 +191,7 @@ internal sealed class CompareDraft(MonitoringDb db, ISources sources, GatherHour
     /// <param name="name">What is judged, Chinese.</param>
     /// <param name="before">By the rules in force; null for none.</param>
     /// <param name="after">With the draft; null for none.</param>
-    /// <param name="none">What stands where there is no verdict: the word, and the sentence of either side.</param>
+    /// <param name="none">The texts to use where there is no verdict: the word, and the sentence for each side.</param>
     internal static DraftDifference Difference(
         string trial,
         SourceOutlet outlet,

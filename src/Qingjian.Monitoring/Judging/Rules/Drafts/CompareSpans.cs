@@ -4,11 +4,11 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
-/// <summary>Judges the spans of days of a trial twice, from the exceedances that either side found, from the amounts as they are counted and from the
-/// electricity kept of days under an order. Both by the rules of the draft's first day.</summary>
+/// <summary>Judges the spans of days of a trial twice, from the exceedances that each side found, the counted amounts and the stored electricity data of days
+/// under an order. Both use the rules of the draft's first day.</summary>
 internal sealed class CompareSpans(TotalSpans totals, StopSpans stops)
 {
-    /// <summary>Kinds of law files that speak of spans alone.</summary>
+    /// <summary>The kinds of law files that concern only spans.</summary>
     internal static readonly IReadOnlyList<string> OwnKinds = ["persistence", "totals", "electricity"];
 
     private static readonly (string, string, string) None = ("未达到", "按现行规则，当日没有达到累计认定的条件。", "按草案，当日没有达到累计认定的条件。");

@@ -19,10 +19,10 @@ internal enum DraftState
     Withdrawn = 3,
 }
 
-/// <summary>The life of a draft.</summary>
+/// <summary>The state machine of a draft.</summary>
 internal static class DraftStateMachine
 {
-    /// <summary>Its acts.</summary>
+    /// <summary>The actions on a draft.</summary>
     public static readonly StateMachine<RuleDraft, DraftState> Table = new StateMachine<RuleDraft, DraftState>(
         "rule-draft",
         "规则草案",
@@ -34,7 +34,7 @@ internal static class DraftStateMachine
         .SystemAction<EnactDraft, ReasonRequest>("enact", "施行", From(Draft).To(Enacted), Permission.ReadDrafts)
         .UserAction<WithdrawDraft, ReasonRequest>("withdraw", "撤回", Permission.ReadDrafts, From(Draft).To(Withdrawn));
 
-    /// <summary>Keeps who ended the draft, when and on what decision.</summary>
+    /// <summary>Records who ended the draft, when and on what decision.</summary>
     public static void End(this RuleDraft draft, UnitOfWork work) =>
         (draft.EndedBy, draft.EndedByName, draft.EndedAt, draft.EndReason) = (work.Caller.PersonId, work.Caller.Name, work.Now, work.Audit.Reason);
 }

@@ -3,7 +3,7 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
-/// <summary>Keeps a law file that two people answer for as a draft that is in force, from where every program takes it.</summary>
+/// <summary>Stores a law file that two people are responsible for as an enacted draft, from which every program loads it.</summary>
 [StoredName("EnactConfirmed", Title = "启用已确认的规则文件")]
 internal sealed class EnactConfirmed(ILawInForce law, Workflow<RuleDraft> workflow, EnactedDrafts enacted, LiveSignals live) : IHandle<LawFileConfirmed>
 {

@@ -4,8 +4,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
-/// <summary>施行: a draft becomes law from its first day on. By another person than wrote it. One that was
-/// not uploaded as a sheet needs a trial, and its day must lie ahead.</summary>
+/// <summary>施行: a draft becomes law from its first day on. It must be enacted by someone other than its author. A draft that was not uploaded as a sheet needs
+/// a trial, and its first day must be in the future.</summary>
 internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area) : EntityAction<RuleDraft, ReasonRequest>
 {
     public static void Map(RouteGroupBuilder drafts) => drafts.MapPost("/{id}/enact", Handle).Requires(Permission.ReadDrafts).WithSummary("使规则草案生效");
@@ -53,7 +53,7 @@ internal sealed class EnactDraft(MonitoringDb db, ILawInForce law, RuleArea area
         return Task.FromResult<Refusal?>(null);
     }
 
-    // The law takes the draft once it is written, and before the next one is looked at by any program.
+    // The draft is added to the law once it is stored, and before any program checks the next draft.
     private static async Task<Refusal?> Handle(
         string id,
         ReasonRequest request,

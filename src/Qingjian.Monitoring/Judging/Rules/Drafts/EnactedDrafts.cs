@@ -5,7 +5,7 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
-/// <summary>Gives the drafts that were put in force to the law of this program, at whichever program that was done.</summary>
+/// <summary>Loads the enacted drafts into this program's law, whichever program enacted them.</summary>
 internal sealed class EnactedDrafts(MainDatabase database, LawInForce law, OwnLaw own, Node node, ClusterNotifications news, ILogger<EnactedDrafts> log)
     : KeptInStep("drafts", node, news, log)
 {
@@ -19,7 +19,7 @@ internal sealed class EnactedDrafts(MainDatabase database, LawInForce law, OwnLa
         );
         if (!files.TrueForAll(law.Holds))
             law.Take(files);
-        // None is ever taken back or changed.
+        // An enacted draft is never withdrawn or changed, so comparing the counts is enough.
         var uploaded = files.FindAll(file => OwnLaw.Has(file.Path));
         if (uploaded.Count != own.Files.Count)
             own.Files = [.. uploaded.OrderBy(file => file.Path, StringComparer.Ordinal).Select(file => (file.Path, file.Bytes))];

@@ -37,7 +37,7 @@ internal static class ListDrafts
 
     internal sealed record File(Row Draft, string Text, IReadOnlyList<Trial> Trials, bool Mine, IReadOnlyList<StepView> Steps, IReadOnlyList<NextAction> Next)
     {
-        /// <summary>It came as a sheet, and is checked against its source instead of being tried.</summary>
+        /// <summary>Whether the draft was uploaded as a sheet, and so is checked against its source instead of being tried.</summary>
         public bool Uploaded { get; init; }
     }
 

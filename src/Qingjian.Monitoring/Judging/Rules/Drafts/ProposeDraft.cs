@@ -40,7 +40,7 @@ internal static class ProposeDraft
         return await Keep(rule, request.Text!, request.Reason.Trim(), db, workflow, ct);
     }
 
-    /// <summary>Begins the draft of a file that <see cref="Read"/> has passed.</summary>
+    /// <summary>Creates the draft of a file that <see cref="Read"/> has accepted.</summary>
     internal static async Task<Proposed> Keep(Rule rule, string text, string reason, MonitoringDb db, Workflow<RuleDraft> workflow, CancellationToken ct)
     {
         var draft = RuleDraft.Of(rule, text, reason, db);
@@ -49,11 +49,11 @@ internal static class ProposeDraft
         return new(draft.Id);
     }
 
-    /// <summary>The head of a draft, under the path it would have; refused with what is wrong with it.</summary>
+    /// <summary>Validates a draft and returns its rule header with the path that it would have, or a refusal that names its faults.</summary>
     /// <param name="text">The law file, JSON.</param>
     /// <param name="today">Beijing day.</param>
     /// <param name="law">The rules beside which it would stand.</param>
-    /// <param name="written">A further kind, where the house itself wrote the file.</param>
+    /// <param name="written">A further kind, where the program itself wrote the file.</param>
     internal static Outcome<Rule> Read(string text, DateOnly today, ILawInForce law, string? written = null)
     {
         if (text.Length is 0 or > LongestText)

@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
-/// <summary>A rule holds for the whole installation, so it is brought in and put in force only by posts whose jurisdiction covers its whole area.</summary>
+/// <summary>A rule holds for the whole installation, so it may be introduced and put in force only by posts whose jurisdiction covers its whole area.</summary>
 internal sealed class RuleArea(IHome home, IInstallationArea area)
 {
     /// <summary>The field in which an uploaded law file names the installation's division.</summary>
@@ -10,7 +10,7 @@ internal sealed class RuleArea(IHome home, IInstallationArea area)
 
     private const string Who = "执法负责人、监控中心、监管科室或者法制审核导入，再由这一级的法制审核或者局领导核对";
 
-    /// <param name="Refused">Why the caller's post brings in no rule, and who does; null where its jurisdiction is wide enough.</param>
+    /// <param name="Refused">Why the caller's post may not introduce rules, and who may; null where its jurisdiction is wide enough.</param>
     internal sealed record Answer(string? Refused);
 
     /// <summary>The installation's division; null while it has none.</summary>

@@ -41,7 +41,7 @@ internal sealed class RuleDraft : IStateful<DraftState>, IInstallationWide
 
     public LawFile File => new(Path, Encoding.UTF8.GetBytes(Text));
 
-    /// <summary>It came as a sheet: the text of a rule that others issued, which may hold already and needs no trial.</summary>
+    /// <summary>Whether the draft was uploaded as a sheet: the text of a rule that others issued, which may hold already and needs no trial.</summary>
     public bool Uploaded => OwnLaw.Has(Path);
 
     public static string DigestOf(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
@@ -76,7 +76,7 @@ internal sealed class RuleDraft : IStateful<DraftState>, IInstallationWide
             yield break;
         if (Uploaded)
         {
-            // It lies before the posts that cover the division for which it was brought in.
+            // An uploaded draft goes to the posts that cover the division for which it was introduced.
             var area = (string?)JsonNode.Parse(Text)![RuleArea.Field];
             foreach (var permission in new[] { Permission.ConfirmRules, Permission.DecideCases })
                 yield return new InboxEntry("核对原文并施行", DraftedAt)
@@ -87,7 +87,7 @@ internal sealed class RuleDraft : IStateful<DraftState>, IInstallationWide
                 };
         }
         else
-            // One that the bureau wrote itself is of use only before its first day.
+            // A draft that the bureau wrote itself can be enacted only before its first day.
             yield return new InboxEntry("试算、核对并施行", DraftedAt)
             {
                 Permission = Permission.ConfirmRules,
@@ -97,7 +97,7 @@ internal sealed class RuleDraft : IStateful<DraftState>, IInstallationWide
     }
 }
 
-/// <summary>试算: a draft held against the rules in force, over past data. Writes no verdict.</summary>
+/// <summary>试算: a comparison of a draft with the rules in force, over past data. Writes no verdict.</summary>
 internal sealed class DraftTrial : IVersioned
 {
     public required string Id { get; init; }
@@ -113,7 +113,7 @@ internal sealed class DraftTrial : IVersioned
     public DateTimeOffset AskedAt { get; init; }
     public DateTimeOffset? DoneAt { get; set; }
 
-    /// <summary>Digest of the rulebook it was held against.</summary>
+    /// <summary>Digest of the rulebook that the draft was compared with.</summary>
     public string? Book { get; set; }
 
     /// <summary>Verdicts compared.</summary>
@@ -124,7 +124,7 @@ internal sealed class DraftTrial : IVersioned
     public int Newly { get; set; }
     public int NoLonger { get; set; }
 
-    /// <summary>Two programs at one trial: the slower one's result is refused.</summary>
+    /// <summary>If two programs run the same trial, the slower one's result is refused.</summary>
     public long Version { get; set; }
 }
 

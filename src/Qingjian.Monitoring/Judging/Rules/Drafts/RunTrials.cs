@@ -3,14 +3,14 @@ using Qingjian.Monitoring.Contract;
 
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
-/// <summary>How far the trials have come, for those who watch at any program. A trial that a stop cut off begins again.</summary>
+/// <summary>Stores the progress of the trials, so that it can be watched from any program. A trial interrupted by a shutdown begins again.</summary>
 internal sealed class TrialProgress(MonitoringDb db)
 {
     private const string Prefix = "trial-";
 
     private (string Trial, int Done) last;
 
-    /// <summary>Days done of those that run.</summary>
+    /// <summary>The number of days done for each running trial.</summary>
     public async Task<IReadOnlyDictionary<string, int>> All(CancellationToken ct) =>
         await db
             .States.AsNoTracking()

@@ -1,7 +1,7 @@
 namespace Qingjian.Monitoring.Judging.Rules.Drafts;
 
-/// <summary>试算: asks for a draft to be held against the rules in force over a stretch of past days. The work goes on in the background and shows how far it
-/// is.</summary>
+/// <summary>试算: requests a comparison of a draft with the rules in force over a stretch of past days. The work runs in the background and shows its
+/// progress.</summary>
 internal sealed class TryDraft(MonitoringDb db) : EntityAction<RuleDraft, TryDraft.Request>
 {
     private const int MaxDays = 366;

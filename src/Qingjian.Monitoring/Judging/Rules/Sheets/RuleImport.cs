@@ -95,7 +95,7 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
         return drafts.Count == 1 ? $"/rule-drafts/{drafts[0].Id}" : "/rule-drafts?state=draft";
     }
 
-    // A row without a head belongs to the rule above it.
+    // A row that names no document belongs to the rule above it.
     private Read? RuleOf(Cells cells, ImportRow row, Read? above, List<string> waiting)
     {
         var (numbered, titled) = (sheet.Kind.DocumentColumn, sheet.Kind.TitleColumn);
@@ -169,14 +169,14 @@ internal sealed class RuleImport(IRuleSheet sheet, MonitoringDb db, ILawInForce 
             ["in_force_from"] = JsonValue.Create(rule.From),
             ["corrects"] = rule.Corrects,
             [RuleArea.Field] = division,
-            // It becomes law only once a second person has held it against the text.
+            // The file becomes law only once a second person has compared it with the source text.
             ["trust"] = Trust.Text.Word(),
             ["origin"] = $"{db.Caller.Name}于{BeijingTime.InChinese(db.Today)}由表格“{fileName}”导入",
         };
         foreach (var (field, value) in rule.Rows.Body())
             file[field] = value?.DeepClone();
         file["examples"] = new JsonArray();
-        // Numbered in the order of their coming, so that a correction is read after what it corrects.
+        // Files are numbered in order of arrival, so that a correction is read after the file that it corrects.
         var folder = FolderOf(rule.Id);
         var number = law.Book.Rules.Count(each => each.Path.StartsWith(folder, StringComparison.Ordinal)) + 1;
         return new($"{folder}{number:0000}.json", Encoding.UTF8.GetBytes(file.ToJsonString(OwnLaw.Json)));

@@ -17,7 +17,7 @@ internal sealed class StandardRows : IRuleRows
     private readonly Dictionary<(string Category, string Code, string Period), string> seen = [];
     private (string Category, Medium Medium) above = ("", 0);
 
-    /// <param name="shipped">Texts of the shipped files of this standard, on which the rows are laid; the first is the standard itself.</param>
+    /// <param name="shipped">The texts of this standard's shipped files, which the rows amend; the first is the standard itself.</param>
     public StandardRows(string id, DateOnly from, DateOnly? existing, DateOnly? until, IReadOnlyList<string> shipped, ISourceRules factors, FactorWords words)
     {
         (this.factors, this.words, amends) = (factors, words, shipped.Count > 0);
@@ -151,7 +151,7 @@ internal sealed class StandardRows : IRuleRows
         return line;
     }
 
-    // The figure keeps its noughts, as the table prints it: 1.0 stays 1.0.
+    // The figure keeps its trailing zeros, as the table prints it: 1.0 stays 1.0.
     private static (string Limit, string Unit)? Bound(Cells cells, string column)
     {
         if (cells.Text(column).Contains("不得检出", StringComparison.Ordinal))

@@ -22,7 +22,7 @@ internal sealed class StandardSheet(LawInForce law, ISourceRules factors, Factor
         Clause = "表号",
         Remark = "备注";
 
-    /// <summary>What a limit is compared with, as law files say it; null for one that is only read.</summary>
+    /// <summary>What a limit is compared with, in the words of the law files; null for a limit that is for reference only.</summary>
     internal static readonly (string Word, string? Value)[] Periods = [("小时均值", "hour"), ("日均值", "day"), ("瞬时值", "instant"), ("只供查阅", null)];
 
     public RuleSheetKind Kind { get; } = new("emission-standard", "排放标准", "limits", "标准名称", "标准号");
@@ -70,7 +70,7 @@ internal sealed class StandardSheet(LawInForce law, ISourceRules factors, Factor
         var (existing, until) = (first.Day(Existing), first.LastDay(Until));
         if (existing < from)
             first.Fault(Existing, "早于施行日期，请核对。");
-        // One version answers for a day, so existing units would have no limit in between.
+        // Only one version applies on a day, so existing units would have no limit between the two dates.
         else if (existing > from && versions.Exists(rule => rule.InForceFrom < from) && first.Text(RuleImport.Corrected).Length == 0)
             first.Fault(Existing, "这个标准已有更早的版本，新版本不能对现有企业另定日期。请把新建企业的限值另列一类，到现有企业执行时再导入一版。");
         if (until < from)

@@ -4,7 +4,8 @@ using Qingjian.Platform.Documents.Papers.Issuing;
 
 namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 
-/// <summary>作废盖章, before the paper is served. The files are given out no more, the public check says so, and the seal can be asked for anew.</summary>
+/// <summary>作废盖章: annuls a stamp before the paper is served. The stamped files are no longer given out, the public check reports the annulment, and the seal
+/// can be requested again.</summary>
 internal sealed class AnnulStamp(PlatformDb db, StampRouting routing, IArchivedPapers archive) : EntityAction<StampRequest, ReasonRequest>
 {
     public override async Task<Refusal?> Guard(StampRequest entity, UnitOfWork work)
@@ -22,7 +23,7 @@ internal sealed class AnnulStamp(PlatformDb db, StampRouting routing, IArchivedP
     public override async Task<Refusal?> Execute(StampRequest entity, ReasonRequest request, UnitOfWork work)
     {
         (await db.Set<StampedPaper>().SingleAsync(each => each.Id == entity.Id, work.Cancellation)).AnnulledReason = entity.Reason = request.Reason.Trim();
-        // The paper takes a new version, so that a service at the same moment fails or makes this fail.
+        // The paper gets a new version, so that serving it at the same moment either fails or makes this action fail.
         db.Entry(db.Set<Paper>().Local.Single(each => each.Id == entity.PaperId)).Property(each => each.CancelledReason).IsModified = true;
         return null;
     }

@@ -39,7 +39,7 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
         if (!(await stamper.Stamp(seal, docx, $"{paper.Title}{paper.Number}", work.Cancellation)).Try(out var made, out var why))
             return Refusal.Of(why.Code, $"{Passages.Ended(why.Message)}文书没有盖章；批准仍然有效，解决后再点“盖章”即可。");
 
-        // A device takes seconds, in which the paper may have been cancelled, the seal suspended, or a second click finished.
+        // A signing device takes seconds. Meanwhile the paper may have been cancelled, the seal suspended, or a second click completed.
         await db.OneAtATime(entity.Division, work.Cancellation);
         if (await Barred(entity, work) is { } meanwhile)
             return meanwhile;
@@ -91,7 +91,8 @@ internal sealed class ApplyStamp(PlatformDb db, StampRouting routing, Stamper st
         return null;
     }
 
-    // Starting LibreOffice costs as much as nine papers, and a keeper goes down a list. If this fails, the paper is tried alone.
+    // Starting LibreOffice costs as much as converting nine papers, and a keeper works through a list, so neighbouring papers are converted too. If this fails,
+    // the paper is tried alone.
     private async Task ConvertWithNeighbours(StampRequest entity, byte[] docx, CancellationToken ct)
     {
         var approved = await db.Set<StampRequest>()

@@ -8,11 +8,11 @@ using Qingjian.Platform.Documents.Papers.Issuing;
 namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 
 /// <summary>A paper that must be served or stamped was issued by an agency that has a seal.</summary>
-/// <param name="InPerson">He did it himself, and nobody entered it for him.</param>
+/// <param name="InPerson">The issuer acted in person; nobody entered the action on his behalf.</param>
 [StoredName("StampDue")]
 internal sealed record StampDue(string PaperId, OriginalActor By, bool InPerson);
 
-/// <summary>Has each new paper that must be served or stamped put before the approvers, and ends the requests of the papers that it replaces.</summary>
+/// <summary>Requests the stamp for each new paper that must be served or stamped, and ends the requests of the papers that it replaces.</summary>
 internal sealed class StampNewPapers : IFollowsPapers
 {
     public async Task Issued(ModuleDb db, Paper paper, PaperKind kind, string agency, AuditRecord audit, CancellationToken ct)
@@ -25,7 +25,7 @@ internal sealed class StampNewPapers : IFollowsPapers
     }
 }
 
-/// <summary>申请用印. Where an approver issues the paper himself, that is his approval. Asking by hand approves nothing.</summary>
+/// <summary>申请用印. If an approver issues the paper himself, that counts as his approval. A manual request approves nothing.</summary>
 [StoredName("AskForStamp")]
 internal sealed class AskForStamp(PlatformDb db, Workflow<StampRequest> workflow, StampRouting routing) : IHandle<StampDue>
 {

@@ -6,7 +6,7 @@ using Qingjian.Platform.Documents.Papers.Issuing;
 
 namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 
-/// <summary>用印登记簿, and how far single papers have come.</summary>
+/// <summary>用印登记簿, and the stamping progress of individual papers.</summary>
 internal static class ReadStampRequests
 {
     private const int MaxPapers = 200;
@@ -34,7 +34,7 @@ internal static class ReadStampRequests
     );
 
     /// <summary>A paper that has a place for the seal.</summary>
-    /// <param name="Request">The one that is open or has stamped it.</param>
+    /// <param name="Request">The request that is open or has stamped the paper.</param>
     internal sealed record OfPaper(string PaperId, Row? Request, bool MayAsk);
 
     public static readonly ListDefinition<StampRequest, Row> Definition = new("用印登记簿", Permission.ReadCases, each => each.AskedAt)
@@ -82,7 +82,7 @@ internal static class ReadStampRequests
             it.Reason
         );
 
-    /// <param name="ids">Of papers, with commas between them.</param>
+    /// <param name="ids">Comma-separated ids of papers.</param>
     public static async Task<Ok<List<OfPaper>>> OfPapers(PlatformDb db, IArchivedPapers archive, CancellationToken ct, string ids = "")
     {
         List<string> asked = [.. ids.Split(',').Take(MaxPapers)];

@@ -26,7 +26,7 @@ internal enum StampRequestState
     Annulled,
 }
 
-/// <summary>用印: one use of the official seal on one paper. It is hidden from whoever may not see the thing that owns the paper.</summary>
+/// <summary>用印: one use of the official seal on one paper. It is hidden from whoever may not see the entity that owns the paper.</summary>
 internal sealed class StampRequest : IStateful<StampRequestState>, ITellsOfTask
 {
     public static readonly IReadOnlyList<StampRequestState> Open = [StampRequestState.Asked, StampRequestState.Approved, StampRequestState.Refused];
@@ -44,10 +44,10 @@ internal sealed class StampRequest : IStateful<StampRequestState>, ITellsOfTask
     public required string SealId { get; init; }
     public required string SealName { get; set; }
 
-    /// <summary>Where the seal serves a larger area than that of the paper: only the heads of that area dispose of it.</summary>
+    /// <summary>The seal's division, if the seal serves a larger area than the paper's. Only the heads of that area control the seal.</summary>
     public string? SealDivision { get; init; }
 
-    /// <summary>It came with the paper, and lapses if that is served without the stamp.</summary>
+    /// <summary>The request was made automatically with the paper, and lapses if the paper is served without the stamp.</summary>
     public bool Automatic { get; init; }
     public required string AskedById { get; set; }
     public required string AskedBy { get; set; }
@@ -67,7 +67,7 @@ internal sealed class StampRequest : IStateful<StampRequestState>, ITellsOfTask
     /// <summary>Why it was refused, dropped or annulled.</summary>
     public string? Reason { get; set; }
 
-    /// <summary>The approvers or keepers who are in office and may read the paper. Where there are none, it is the turn of the heads.</summary>
+    /// <summary>The approvers or keepers who are in office and may read the paper. Where there are none, the request goes to the heads.</summary>
     public IReadOnlyList<NamedOfficial> WaitsFor { get; set; } = [];
     public StampRequestState State { get; set; }
     public long Version { get; set; }
@@ -76,7 +76,7 @@ internal sealed class StampRequest : IStateful<StampRequestState>, ITellsOfTask
 
     public bool IsUnder(Caller head) => head.May(Permission.ManageSeals) && (SealDivision ?? Division).StartsWith(head.Division, StringComparison.Ordinal);
 
-    /// <summary>For whom it waits, in a few words; null once it has ended.</summary>
+    /// <summary>Whom the request waits for, in a few words; null once it has ended.</summary>
     public string? Waiting() =>
         (State, WaitsFor.Count) switch
         {

@@ -22,7 +22,7 @@ internal sealed class StampRouting(PlatformDb db, PaperReaders readers, IArchive
     public async Task<Refusal?> NoLonger(StampRequest request, CancellationToken ct) =>
         await Lapsed(request, ct) is { } why ? Refusal.Of("paper-obsolete", $"{why}，不再盖章。") : null;
 
-    /// <summary>Why it is not wanted any more, in a few words.</summary>
+    /// <summary>Why the stamp is no longer wanted, in a few words; null while it is.</summary>
     public async Task<string?> Lapsed(StampRequest request, CancellationToken ct) =>
         await db.PaperOf(request.PaperId, ct) is not { } paper ? "没有找到文书"
         : await db.SealOf(request, ct) is null or { State: OfficialSealState.Retired } ? "印章已注销"
@@ -31,7 +31,7 @@ internal sealed class StampRouting(PlatformDb db, PaperReaders readers, IArchive
         : !request.Automatic ? null
         : paper.Service is not null ? "文书已用其他方式送达"
         : paper.Code == "DOC03" && await VisitDeclined(paper, ct) ? "检查没有获得批准"
-        // The notice is shown at the gate: a stamp after the visit would only feign that it bore one.
+        // The notice is shown at the gate. A stamp after the visit would falsely suggest that it had one then.
         : paper.Code == "DOC03"
         && await db.Set<Step>().AnyAsync(step => step.ObjectId == paper.OwnerId && step.Kind == "task.feedback" && step.At > paper.IssuedAt, ct)
             ? "检查已经结束"
@@ -40,7 +40,7 @@ internal sealed class StampRouting(PlatformDb db, PaperReaders readers, IArchive
             ? "任务已经结束"
         : null;
 
-    /// <returns>Whether it waits for other people than before.</returns>
+    /// <returns>Whether the request now waits for different people.</returns>
     public async Task<bool> Route(StampRequest request, CancellationToken ct)
     {
         if (await db.SealOf(request, ct) is not { } seal || await db.PaperOf(request.PaperId, ct) is not { } paper)

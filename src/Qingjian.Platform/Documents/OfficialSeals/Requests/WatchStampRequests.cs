@@ -7,12 +7,12 @@ using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Platform.Documents.OfficialSeals.Requests;
 
-/// <summary>Something happened that may end open requests for a stamp, or put them before other people.</summary>
-/// <param name="Id">Of a seal, or of a thing that owns papers.</param>
+/// <summary>Something happened that may end open stamp requests, or route them to other people.</summary>
+/// <param name="Id">Id of a seal, or of an entity that owns papers.</param>
 [StoredName("StampingChanged")]
 public sealed record StampingChanged(string Id);
 
-/// <summary>Keeps open requests true: at once upon an event, and on schedule for what tells none, such as the end of a post.</summary>
+/// <summary>Keeps open requests up to date: at once upon an event, and on a schedule for changes that raise no event, such as the end of a post.</summary>
 [StoredName("WatchStampRequests")]
 [Job("整理待办的用印申请")]
 internal sealed class WatchStampRequests(
@@ -31,7 +31,7 @@ internal sealed class WatchStampRequests(
     public async Task Run(CancellationToken ct)
     {
         await Tidy(null, ct);
-        // The keeper then need not wait for LibreOffice. If this fails, he is told why when he stamps.
+        // Converts papers in advance, so that the keeper need not wait for LibreOffice. If this fails, the keeper sees the reason when stamping.
         var newest = workflow.All.Where(each => StampRequest.Open.Contains(each.State)).OrderByDescending(each => each.AskedAt).Take(ConvertedAhead);
         await converter.Convert(
             await db.Set<PaperFile>().Where(file => newest.Select(each => each.PaperId).Contains(file.PaperId)).Select(file => file.Docx).ToListAsync(ct),

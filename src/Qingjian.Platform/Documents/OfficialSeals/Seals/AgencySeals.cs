@@ -19,7 +19,7 @@ public static class AgencySeals
     public static Task<bool> HasOfficialSeal(this ModuleDb db, string agency, string division, CancellationToken ct) =>
         db.SealsOf(agency, division).AnyAsync(ct);
 
-    /// <summary>Why a paper cannot have gone out electronically on a Beijing day: its agency had a seal, and the paper did not bear it.</summary>
+    /// <summary>Why a paper cannot have been served electronically on a Beijing day: its agency had a seal, and the paper was not stamped by then.</summary>
     public static async Task<Refusal?> LacksStamp(this ModuleDb db, Paper paper, DateOnly sent, CancellationToken ct)
     {
         if (await db.SealOf(paper, ct) is not { EnabledAt: { } since } || sent < BeijingTime.DayOf(since))
@@ -35,7 +35,7 @@ public static class AgencySeals
         return Refusal.Of("paper-unstamped", $"《{paper.Title}》还没有加盖电子印章，不能电子送达。{next}。");
     }
 
-    /// <summary>Why the papers of some things cannot be archived yet: one still waits for its stamp or for a signature.</summary>
+    /// <summary>Why the papers of the given entities cannot be archived yet: a paper still waits for its stamp or for a signature.</summary>
     public static async Task<Refusal?> AwaitsStampOrSignature(this ModuleDb db, IReadOnlyCollection<string> entities, CancellationToken ct)
     {
         var stamps = db.Set<StampRequest>().AsNoTracking().Where(each => entities.Contains(each.OwnerId) && StampRequest.Open.Contains(each.State));
@@ -50,7 +50,8 @@ public static class AgencySeals
             : null;
     }
 
-    /// <summary>Ids of the requests for a stamp or a signature on the papers of some things. They become confidential with those things.</summary>
+    /// <summary>Ids of the requests for a stamp or a signature on the papers of the given entities. The requests become confidential with those
+    /// entities.</summary>
     public static async Task<List<string>> RequestIdsOnPapers(this ModuleDb db, IReadOnlyList<string> entities, CancellationToken ct) =>
         [
             .. await db.Set<StampRequest>().IgnoreQueryFilters().Where(each => entities.Contains(each.OwnerId)).Select(each => each.Id).ToListAsync(ct),
@@ -64,7 +65,7 @@ public static class AgencySeals
     internal static Task<OfficialSeal?> SealOf(this ModuleDb db, StampRequest request, CancellationToken ct) =>
         db.Set<OfficialSeal>().IgnoreQueryFilters().AsNoTracking().SingleOrDefaultAsync(seal => seal.Id == request.SealId, ct);
 
-    /// <summary>Until the next commit, others who ask this for the division wait, so that a double click makes one row.</summary>
+    /// <summary>Makes others who take this lock for the division wait until the next commit, so that a double click creates only one row.</summary>
     internal static Task OneAtATime(this ModuleDb db, string division, CancellationToken ct) => db.NextNumber("official-seal", division, 0, ct);
 
     private static IQueryable<OfficialSeal> SealsOf(this ModuleDb db, string agency, string division)

@@ -3,7 +3,7 @@ using Qingjian.Platform.Documents.Papers.Issuing;
 
 namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 
-/// <summary>What official seals ask of the project that keeps organisations and accounts.</summary>
+/// <summary>What official seals need from the project that stores organisations and accounts.</summary>
 public interface IOfficials
 {
     /// <summary>Every organisation in whose name papers may go out, in all areas.</summary>

@@ -23,7 +23,7 @@ internal enum OfficialSealState
 /// <summary>Somebody of the bureau, by the id of his person.</summary>
 internal sealed record NamedOfficial(string Id, string Name);
 
-/// <summary>电子印章: the seal that goes on the papers that bear one agency's name in one area.</summary>
+/// <summary>电子印章: the seal for the papers that are issued in one agency's name in one area.</summary>
 internal sealed class OfficialSeal : IStateful<OfficialSealState>
 {
     public required string Id { get; init; }
@@ -48,13 +48,13 @@ internal sealed class OfficialSeal : IStateful<OfficialSealState>
     public string KeyId { get; set; } = "";
     public string? PdfKeyId { get; set; }
 
-    /// <summary>Each of them may apply it, so one stands in for another.</summary>
+    /// <summary>Any keeper may apply the seal, so they can stand in for each other.</summary>
     public IReadOnlyList<NamedOfficial> Keepers { get; set; } = [];
     public IReadOnlyList<NamedOfficial> Approvers { get; set; } = [];
     public DateTimeOffset MadeAt { get; init; }
     public DateTimeOffset? EnabledAt { get; set; }
 
-    /// <summary>When the sample was stamped that shows its present picture and key.</summary>
+    /// <summary>When the sample that shows the seal's current picture and key was stamped.</summary>
     public DateTimeOffset? TriedAt { get; set; }
     public OfficialSealState State { get; set; }
     public long Version { get; set; }

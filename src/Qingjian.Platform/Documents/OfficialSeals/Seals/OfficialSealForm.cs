@@ -59,7 +59,7 @@ internal sealed class OfficialSealForm(PlatformDb db, PaperReaders readers, Sign
                 return Refusal.OfField("seal-person", field, "所选人员中有人已经离岗、账号已停用，或者岗位管不到用这枚印章的全部地区。请重新选择。");
         if (fields.KeeperIds.Intersect(fields.ApproverIds).Any())
             return Refusal.OfField("seal-same-person", "keeperIds", "批准用印的人不能同时保管印章，请另选保管人。");
-        // Only what changes is checked, so that the people can be changed whatever the state of the keys and of the issued seal.
+        // Only what changes is checked, so that the people can be changed whatever state the keys and the issued seal are in.
         var pdfKeyId = fields.PdfKeyId ?? seal.PdfKeyId ?? fields.KeyId;
         var otherKeys = (fields.KeyId, pdfKeyId) != (seal.KeyId, seal.PdfKeyId ?? seal.KeyId);
         if (otherKeys && await RefuseKeys(seal, fields.KeyId, pdfKeyId, ct) is { } wrongKey)

@@ -15,10 +15,10 @@ internal sealed class PaperReaders(PlatformDb db, IOfficials officials, IService
     public static bool WorksOn(Paper paper, Caller caller) =>
         caller.Role is not (null or Role.SuperiorReader) && paper.Division.StartsWith(caller.Division, StringComparison.Ordinal);
 
-    /// <summary>Those whose post covers a whole division.</summary>
+    /// <summary>The officials whose post covers a whole division.</summary>
     public async Task<List<NamedOfficial>> In(string division, CancellationToken ct) => Named(await Covering(division, ct));
 
-    /// <summary>Those who may open a paper.</summary>
+    /// <summary>The officials who may open a paper.</summary>
     public async Task<List<NamedOfficial>> Of(Paper paper, Func<string, bool> among, CancellationToken ct)
     {
         var asked = (await Covering(paper.Division, ct)).FindAll(post => among(post.PersonId));

@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 /// <summary>The key for each of a seal's two files.</summary>
 internal sealed record SealKeys(SigningKeyView Ofd, SigningKeyView Pdf)
 {
-    /// <summary>Readers of OFD verify SM2, and the usual readers of PDF do not. Nobody relies on a trial certificate, so it may sign either file.</summary>
+    /// <summary>OFD readers verify SM2, and the usual PDF readers do not. Nobody relies on a trial certificate, so it may sign either file.</summary>
     public static readonly Rule<SealKeys>[] Rules =
     [
         new(

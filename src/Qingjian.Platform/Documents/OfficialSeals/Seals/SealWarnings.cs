@@ -7,7 +7,7 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 
-/// <summary>What stops a seal from working, or soon will. Its keepers and the heads find it in their inbox until it is mended.</summary>
+/// <summary>Finds what stops a seal from working, or soon will. The seal's keepers and the heads see it in their inbox until it is fixed.</summary>
 internal sealed class SealWarnings(PlatformDb db, Stamper stamper, PaperReaders readers, IOfficials officials) : IInboxSource
 {
     // Set by this project: time enough to order a new certificate.

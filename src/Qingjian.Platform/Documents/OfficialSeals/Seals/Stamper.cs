@@ -11,7 +11,7 @@ using Qingjian.Platform.Documents.Stamping;
 
 namespace Qingjian.Platform.Documents.OfficialSeals.Seals;
 
-/// <summary>Puts a seal on a document. The keys are opened as the system, so callers check who may use them.</summary>
+/// <summary>Puts a seal on a document. The keys are opened as the system user, so callers must check who may use them.</summary>
 internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceScopeFactory scopes)
 {
     /// <param name="SealName">With the marks of a self-made seal and of a trial certificate.</param>
@@ -60,7 +60,7 @@ internal sealed class Stamper(PlatformDb db, PdfConverter converter, IServiceSco
         return why;
     }
 
-    /// <summary>Stamps a page of fixed words, which is kept under the id of the seal in place of the last one.</summary>
+    /// <summary>Stamps a sample page of fixed text, which is stored under the seal's id and replaces the previous sample.</summary>
     public async Task<Refusal?> Sample(OfficialSeal seal, UnitOfWork work)
     {
         var page = new PaperContent(

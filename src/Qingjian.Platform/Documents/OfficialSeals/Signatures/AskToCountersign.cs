@@ -10,7 +10,7 @@ namespace Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
 /// <summary>A paper was issued that somebody has to sign.</summary>
 /// <param name="SignerId">Null for any head of the agency.</param>
-/// <param name="Own">He issued it himself, which is his signature.</param>
+/// <param name="Own">The signer issued the paper himself, which counts as his signature.</param>
 [StoredName("SignatureDue")]
 internal sealed record SignatureDue(string PaperId, string Capacity, string? SignerId, bool Own, DateTimeOffset? NeededBy = null);
 
@@ -27,7 +27,7 @@ internal sealed class AskToCountersign(PlatformDb db, Workflow<Countersignature>
             ? Refusal.Of("paper-obsolete", "文书已经作废、换发或者归档，签名不再变动。")
             : null;
 
-    // Somebody without an account that opens the paper is not asked: the paper has a line for his pen.
+    // A signer without an account that can open the paper is not asked: the paper has a line for a handwritten signature.
     public async Task HandleEvent(SignatureDue message, CancellationToken ct)
     {
         if (await db.PaperOf(message.PaperId, ct) is { } paper)

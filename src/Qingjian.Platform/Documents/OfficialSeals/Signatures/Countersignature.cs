@@ -37,7 +37,7 @@ internal sealed class Countersignature : IStateful<CountersignatureState>
     /// <summary>Whom the paper concerns, where it says so.</summary>
     public string? Party { get; init; }
 
-    /// <summary>As what he signs, e.g. 参加人.</summary>
+    /// <summary>The capacity in which the colleague signs, e.g. 参加人.</summary>
     public required string Capacity { get; init; }
 
     /// <summary>Null while any head of the agency may sign.</summary>
@@ -47,11 +47,11 @@ internal sealed class Countersignature : IStateful<CountersignatureState>
     public required string AskedBy { get; init; }
     public DateTimeOffset AskedAt { get; init; }
 
-    /// <summary>Of a paper without which officers cannot go: the end of the day on which they are to.</summary>
+    /// <summary>For a paper that officers need before they set out: the end of the day on which they are to go.</summary>
     public DateTimeOffset? NeededBy { get; init; }
     public DateTimeOffset? AnsweredAt { get; set; }
 
-    /// <summary>His handwriting as he kept it then; empty where he kept none.</summary>
+    /// <summary>The signer's stored handwriting at that time; empty if he had stored none.</summary>
     [Encrypted("印章图样和手写签名")]
     public byte[] Picture { get; set; } = [];
     public string? Reason { get; set; }

@@ -20,7 +20,7 @@ internal static class CountersignatureStateMachine
         .UserAction<DropCountersignature, ReasonRequest>("take-back", "取消网上签名", Permission.ReadCases, Transition.From(Waiting).To(Dropped));
 }
 
-/// <summary>What only the signer does, and only while the file is open.</summary>
+/// <summary>An action that only the signer may take, and only while the file is open.</summary>
 internal abstract class SignerAction<TRequest>(IArchivedPapers archive) : EntityAction<Countersignature, TRequest>
 {
     public override async Task<Refusal?> Guard(Countersignature entity, UnitOfWork work) =>
@@ -39,7 +39,7 @@ internal sealed class Countersign(IArchivedPapers archive) : SignerAction<EmptyR
     }
 }
 
-/// <summary>不同意签名, also after signing by mistake. The reason stands on the page of signatures.</summary>
+/// <summary>不同意签名, also after signing by mistake. The reason is shown on the page of signatures.</summary>
 internal sealed class DeclineCountersignature(IArchivedPapers archive) : SignerAction<ReasonRequest>(archive)
 {
     public override Task<Refusal?> Execute(Countersignature entity, ReasonRequest request, UnitOfWork work)
@@ -50,7 +50,7 @@ internal sealed class DeclineCountersignature(IArchivedPapers archive) : SignerA
     }
 }
 
-/// <summary>取消网上签名: he signs on paper, or was asked by mistake.</summary>
+/// <summary>取消网上签名: the signer signs on paper, or was asked by mistake.</summary>
 internal sealed class DropCountersignature : EntityAction<Countersignature, ReasonRequest>
 {
     public override Task<Refusal?> Guard(Countersignature entity, UnitOfWork work) =>

@@ -13,7 +13,7 @@ internal static class OwnSignature
 
     internal sealed record Request(string FileId);
 
-    /// <param name="Picture">PNG; null where he keeps none.</param>
+    /// <param name="Picture">PNG; null if the caller has stored no signature.</param>
     internal sealed record Kept(byte[]? Picture, DateTimeOffset? SavedAt);
 
     public static async Task<Ok<Kept>> Read(PlatformDb db, CancellationToken ct)
@@ -50,7 +50,7 @@ internal static class OwnSignature
         return db.Set<HandSignature>().SingleOrDefaultAsync(each => each.Id == person, ct);
     }
 
-    // Dark strokes on white, without the paper around them and without what a camera writes into its files.
+    // Reduces a picture to dark strokes on white, without the paper around them and without camera metadata.
     private static Outcome<byte[]> Strokes(Stream content, string type)
     {
         try

@@ -31,7 +31,7 @@ internal sealed class SignForms : ISignsForms
         return field with { Handwriting = picture, Signature = name is null ? field.Signature : $"（{name}签名）\n{field.Signature}" };
     }
 
-    // The history knows the account. An officer who has left the case since is not named below the opinion, and so does not sign it.
+    // The history records the account that gave the opinion. An officer who has since left the case is not named below the opinion, and so does not sign it.
     private static async Task<string?> WhoGave(Field field, string ownerId, ModuleDb db, CancellationToken ct)
     {
         if (field is not { GivenInAct: { } act, Signature: { } names })

@@ -5,10 +5,10 @@ using Qingjian.Platform.Documents.Papers.Issuing;
 
 namespace Qingjian.Platform.Documents.OfficialSeals.Signatures;
 
-/// <summary>A project that knows more of a paper that waits for a signature than its title.</summary>
+/// <summary>Implemented by a project that knows more than the title of a paper that waits for a signature.</summary>
 public interface IPaperBriefs
 {
-    /// <summary>The brief with what the project knows, or as it is for a paper of another.</summary>
+    /// <summary>Adds what the project knows to the brief. The brief of another project's paper is returned unchanged.</summary>
     Task<SigningBrief> Complete(SigningBrief brief, Paper paper, CancellationToken ct);
 }
 

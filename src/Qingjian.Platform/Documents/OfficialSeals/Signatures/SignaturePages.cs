@@ -9,10 +9,11 @@ namespace Qingjian.Platform.Documents.OfficialSeals.Signatures;
 /// <summary>What other projects do with the signatures that are given after a paper was issued.</summary>
 public static class SignaturePages
 {
-    /// <summary>Puts a paper of this act before those who have to sign it. An agency without an official seal prints its papers, and nobody is asked.</summary>
+    /// <summary>Submits a paper of this action to those who have to sign it. An agency without an official seal prints its papers, and nobody is
+    /// asked.</summary>
     /// <param name="work">The act.</param>
-    /// <param name="paper">What it issued.</param>
-    /// <param name="capacity">As what they sign, e.g. 参加人.</param>
+    /// <param name="paper">The paper that the action issued.</param>
+    /// <param name="capacity">The capacity in which they sign, e.g. 参加人.</param>
     /// <param name="people">Their ids; null for any one head of the agency.</param>
     public static async Task AskToSign(this UnitOfWork work, Paper paper, string capacity, IEnumerable<string>? people)
     {
@@ -22,14 +23,15 @@ public static class SignaturePages
             work.Publish(new SignatureDue(paper.Id, capacity, person, work.Caller.Is(person) && work.Db.Doer is null));
     }
 
-    /// <summary>Puts a paper of this act before the heads of the agency, whether or not it has an official seal. Officers need it by an instant.</summary>
+    /// <summary>Submits a paper of this action to the heads of the agency, whether or not the agency has an official seal. Officers need the paper by the given
+    /// instant.</summary>
     public static void AskHeadToApprove(this UnitOfWork work, Paper paper, DateTimeOffset neededBy) =>
         work.Publish(new SignatureDue(paper.Id, "机关负责人", null, Own: false, neededBy));
 
-    /// <summary>Whether the agency of a paper has an official seal here. One that has none may sign its papers with a pen.</summary>
+    /// <summary>Whether the agency of a paper has an official seal here. An agency without one may sign its papers by hand.</summary>
     public static async Task<bool> IsSignedHere(this ModuleDb db, Paper paper, CancellationToken ct) => await db.SealOf(paper, ct) is not null;
 
-    /// <summary>签名页 by the id of the paper, with the time of its last change, for those of some papers that somebody was asked to sign.</summary>
+    /// <summary>The 签名页 and the time of its last change, by paper id, for those of the papers that somebody was asked to sign.</summary>
     public static async Task<Dictionary<string, (PaperContent Page, DateTimeOffset At)>> SignaturePagesOf(
         this ModuleDb db,
         IReadOnlyList<Paper> papers,
@@ -50,7 +52,7 @@ public static class SignaturePages
             );
     }
 
-    /// <summary>A sentence on each signature that is awaited or declined on those of some papers that were not cancelled.</summary>
+    /// <summary>One sentence for each awaited or declined signature on the given papers, except cancelled papers.</summary>
     public static async Task<string> MissingSignatures(this ModuleDb db, IEnumerable<Paper> papers, CancellationToken ct, bool awaited = true)
     {
         var ids = papers.Where(paper => paper.CancelledReason is null).Select(paper => paper.Id).ToList();
@@ -72,7 +74,7 @@ public static class SignaturePages
         );
     }
 
-    /// <summary>For each signature that was given, the id of the thing whose paper bears it.</summary>
+    /// <summary>For each signature that was given, the id of the entity that owns the signed paper.</summary>
     public static IQueryable<string> SignedOwners(this ModuleDb db) =>
         db.Set<Countersignature>().Where(each => each.State == CountersignatureState.Signed).Select(each => each.OwnerId);
 

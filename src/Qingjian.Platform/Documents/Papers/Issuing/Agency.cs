@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Documents.Papers.Issuing;
 
-/// <summary>In whose name papers go out.</summary>
+/// <summary>The agency in whose name papers are issued.</summary>
 /// <param name="Id">Id of the organisation.</param>
 /// <param name="Name">Full name, e.g. 演示市生态环境局.</param>
 /// <param name="ShortName">Short name.</param>
@@ -20,7 +20,7 @@ public sealed record Agency(string Id, string Name, string ShortName, string Div
     public string? Bank { get; init; }
 }
 
-/// <summary>Knows in whose name papers of a place go out.</summary>
+/// <summary>Finds the agency in whose name the papers of a place are issued.</summary>
 public interface IAgencies
 {
     /// <summary>The bureau that covers a division; null when there is none.</summary>

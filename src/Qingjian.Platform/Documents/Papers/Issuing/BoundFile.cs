@@ -18,20 +18,21 @@ public sealed record BoundSheet(string Title, byte[]? Docx, StoredFile? File)
 /// <summary>Binds documents into one PDF: a catalogue in front, behind it the pages with running numbers, and a bookmark for each document.</summary>
 public sealed class BoundFile(PdfConverter converter, FileStore files)
 {
-    /// <summary>Bytes of stored files in one PDF, which is made in memory.</summary>
+    /// <summary>The most bytes of stored files in one PDF, which is built in memory.</summary>
     public const long Max = 500L << 20;
 
     /// <summary>The PDF, or why there is none.</summary>
     /// <param name="sheets">The documents in order.</param>
-    /// <param name="catalogue">Makes the catalogue as DOCX of the first page of each document; null for one that cannot be bound.</param>
+    /// <param name="catalogue">Builds the catalogue as DOCX from the first page number of each document, which is null for a document that cannot be
+    /// bound.</param>
     /// <param name="ct">Cancels.</param>
     public Task<Outcome<byte[]>> Bind(IReadOnlyList<BoundSheet> sheets, Func<IReadOnlyList<int?>, byte[]> catalogue, CancellationToken ct) =>
         Bind(sheets, catalogue, _ => Task.CompletedTask, ct);
 
-    /// <summary>The same, telling how far it has come.</summary>
+    /// <summary>Binds the PDF and reports progress.</summary>
     /// <param name="sheets">The documents in order.</param>
-    /// <param name="catalogue">Makes the catalogue of the first pages.</param>
-    /// <param name="done">Gets the number of documents that are ready, again and again; when all are, catalogue and binding are left.</param>
+    /// <param name="catalogue">Builds the catalogue from the first page numbers.</param>
+    /// <param name="done">Called repeatedly with the number of documents that are ready. Once all are ready, only the catalogue and the binding remain.</param>
     /// <param name="ct">Cancels.</param>
     public async Task<Outcome<byte[]>> Bind(
         IReadOnlyList<BoundSheet> sheets,
@@ -119,7 +120,7 @@ public sealed class BoundFile(PdfConverter converter, FileStore files)
         try
         {
             var opened = PdfReader.Open(new MemoryStream(pdf), PdfDocumentOpenMode.Import);
-            // Some faults show only when pages are taken over, and by then the catalogue is made.
+            // Some faults show only when pages are copied, and by then the catalogue is built, so the copy is tried here.
             using var trial = new PdfDocument();
             foreach (var page in opened.Pages)
                 trial.AddPage(page);

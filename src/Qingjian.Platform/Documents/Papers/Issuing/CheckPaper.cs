@@ -3,8 +3,8 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Documents.Papers.Issuing;
 
-/// <summary>Anybody who holds a paper may ask whether it is ours: by its number and the digest in its check code. Whoever does not hold it cannot ask,
-/// because the digest is not to be guessed; and nothing is answered beyond what stands at the head of the paper, no party and no person.</summary>
+/// <summary>Anybody who holds a paper may ask whether it is ours, by its number and the digest in its check code. Nobody else can ask, because the digest
+/// cannot be guessed. The answer contains only what is in the head of the paper, no party and no person.</summary>
 internal static class CheckPaper
 {
     /// <param name="Title">Kind of paper.</param>
@@ -41,7 +41,7 @@ internal static class CheckPaper
         if (asked.Length is < PublicSite.DigitsShown or > 64 || !asked.All(char.IsAsciiHexDigit))
             return Refusal.OfField("digest", "digest", "摘要应为文书核验码中的 32 位（或者完整的 64 位）十六进制数（0-9、a-f）。");
         var named = UserInput.Optional(number);
-        // The question comes from nobody's post: papers of every area are asked, and only the one whose digest is known answers.
+        // The caller has no post, so papers of every area are searched. Only the paper with this digest matches.
         foreach (var kind in kinds)
             if (await kind.Find(asked, named, ct) is { } issued)
                 return await Of(db, issued, ct);

@@ -2,8 +2,8 @@ using static Qingjian.Platform.Documents.Papers.Passages;
 
 namespace Qingjian.Platform.Documents.Papers.Issuing;
 
-/// <summary>补正书: corrects a slip in a paper that was issued or a record that was sealed. It names the paper, what stood there, what it should be, why and who;
-/// the paper itself stays as it was.</summary>
+/// <summary>补正书: corrects an entry mistake in an issued paper or a sealed record. It states the paper, the old text, the correct text, why and who; the paper
+/// itself stays as it was.</summary>
 public static class CorrectionPaper
 {
     /// <param name="party">Addressee.</param>
@@ -11,7 +11,7 @@ public static class CorrectionPaper
     /// <param name="number">Its number.</param>
     /// <param name="on">Its date.</param>
     /// <param name="digest">Digest of its text.</param>
-    /// <param name="wrong">What stands there; null where the correction says it itself.</param>
+    /// <param name="wrong">The incorrect text; null if the correction itself states it.</param>
     /// <param name="right">What it should be.</param>
     /// <param name="reason">Why.</param>
     /// <param name="by">Who corrects.</param>

@@ -3,15 +3,15 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Documents.Papers.Issuing;
 
-/// <summary>A paper that a room declares to issue.</summary>
+/// <summary>A paper that a module declares it issues.</summary>
 /// <param name="Code">Code in <c>law/documents</c>.</param>
 /// <param name="Issuer">Class that issues it.</param>
 public sealed record DeclaredPaper(string Code, string Issuer);
 
-/// <summary>Holds what the rooms issue against the law.</summary>
+/// <summary>Checks the papers that the modules issue against the law.</summary>
 public static class DeclaredPapers
 {
-    /// <summary>The papers that the rooms issue and <c>law/documents</c> has no row for today.</summary>
+    /// <summary>The papers that the modules issue and for which <c>law/documents</c> has no row today.</summary>
     public static IReadOnlyList<DeclaredPaper> PapersWithoutRow(this IServiceProvider services)
     {
         var today = BeijingTime.DayOf(services.GetRequiredService<TimeProvider>().GetUtcNow());

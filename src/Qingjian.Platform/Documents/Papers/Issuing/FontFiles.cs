@@ -36,13 +36,13 @@ internal sealed class FontFiles(MainDatabase database, IOptions<FontOptions> opt
     }
 
     /// <summary>Digest and names of a font that can print Chinese.</summary>
-    /// <param name="content">Can seek.</param>
+    /// <param name="content">A seekable stream.</param>
     public static async Task<Outcome<UploadedFont>> Examine(Stream content, CancellationToken ct)
     {
         var notFont = Refusal.OfField("font-kind", "file", "这不是字体文件，或者文件不完整。请上传 .ttf、.ttc 或者 .otf 文件；压缩包请先解压。");
         var head = new byte[4];
         await content.ReadAtLeastAsync(head, head.Length, throwOnEndOfStream: false, ct);
-        // TrueType, its variant of Apple, OpenType, a collection.
+        // The signatures of TrueType, Apple's TrueType, OpenType and a font collection.
         if (Convert.ToHexString(head) is not ("00010000" or "74727565" or "4F54544F" or "74746366"))
             return notFont;
         var work = Directory.CreateTempSubdirectory("qj-font-");

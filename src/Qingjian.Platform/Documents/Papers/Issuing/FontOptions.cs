@@ -16,7 +16,7 @@ internal sealed class UploadedFont
     public string Sha256 { get; set; } = "";
     public string Name { get; set; } = "";
 
-    /// <summary>Every name that it answers to, with commas between them.</summary>
+    /// <summary>All family names of the font, comma-separated.</summary>
     public string Families { get; set; } = "";
 
     /// <summary>The name that people know: the Chinese one, if it has one.</summary>

@@ -3,7 +3,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Documents.Papers.Issuing;
 
-/// <summary>The handwritten signature that a person keeps. Papers take a copy, so a new one changes none of them.</summary>
+/// <summary>The handwritten signature that a person has stored. Papers take a copy, so a new signature changes none of them.</summary>
 internal sealed class HandSignature
 {
     /// <summary>Id of the person.</summary>

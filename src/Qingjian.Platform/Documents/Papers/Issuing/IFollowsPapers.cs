@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Documents.Papers.Issuing;
 
-/// <summary>Adds to the act that issues a paper what follows from that paper.</summary>
+/// <summary>Adds the consequences of a paper to the action that issues it.</summary>
 internal interface IFollowsPapers
 {
     Task Issued(ModuleDb db, Paper paper, PaperKind kind, string agency, AuditRecord audit, CancellationToken ct);

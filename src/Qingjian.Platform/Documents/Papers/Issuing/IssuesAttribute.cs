@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Documents.Papers.Issuing;
 
-/// <summary>Above a class that issues papers: which. The program says at start what of it the law does not know.</summary>
+/// <summary>Names the papers that a class issues. At start-up the program reports those that the law files do not define.</summary>
 /// <param name="codes">Codes in <c>law/documents</c>.</param>
 [AttributeUsage(AttributeTargets.Class, Inherited = false)]
 public sealed class IssuesAttribute(params string[] codes) : Attribute

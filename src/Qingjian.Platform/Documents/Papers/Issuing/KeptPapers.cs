@@ -3,12 +3,12 @@ using Qingjian.Platform.Files.EvidenceLog.Checks;
 
 namespace Qingjian.Platform.Documents.Papers.Issuing;
 
-/// <summary>Each paper is the file that was entered, and has the text and number that it was issued with.</summary>
+/// <summary>Checks that each paper is the file that was entered into the evidence log, and has the text and number that it was issued with.</summary>
 internal sealed class KeptPapers(PlatformDb db) : IKeptEvidence
 {
     public async Task Check(RowCheck check, CancellationToken ct)
     {
-        // One by one, so that a paper that does not decrypt is named and the others are still looked at.
+        // Papers are loaded one by one, so that one that does not decrypt is reported and the others are still checked.
         foreach (
             var paper in await db.Set<Paper>()
                 .OrderBy(each => each.Id)

@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Documents.Papers.Issuing;
 
-/// <summary>Papers that no longer hold, for the public check and for stamping.</summary>
+/// <summary>Papers that are no longer valid, for the public check and for stamping.</summary>
 public static class ObsoletePapers
 {
     /// <summary>作废. Its number stays in the register with the reason, so the series keeps no gap.</summary>
@@ -16,7 +16,7 @@ public static class ObsoletePapers
     internal static Task<Paper?> PaperOf(this ModuleDb db, string id, CancellationToken ct) =>
         db.Set<Paper>().AsNoTracking().SingleOrDefaultAsync(paper => paper.Id == id, ct);
 
-    /// <summary>Why it no longer holds as it was issued, in a few words; null while it does. A 补正书 does not replace its paper: both are served.</summary>
+    /// <summary>Why a paper is no longer valid as issued, in a few words; null while it is. A 补正书 does not replace its paper: both are served.</summary>
     internal static async Task<string?> Obsolete(this ModuleDb db, Paper paper, CancellationToken ct) =>
         await db.Voided(paper, ct)
         ?? (
@@ -25,7 +25,7 @@ public static class ObsoletePapers
                 : null
         );
 
-    /// <summary>The same where nothing of it holds.</summary>
+    /// <summary>Why a paper is entirely void, in a few words; null if it is not.</summary>
     internal static async Task<string?> Voided(this ModuleDb db, Paper paper, CancellationToken ct) =>
         paper.CancelledReason is not null ? "文书已作废"
         : await db.Withdrawals.AnyAsync(mark => mark.Id == paper.OwnerId, ct) ? "所属事项已撤回"

@@ -8,7 +8,7 @@ internal sealed class OwnAgency(PlatformDb db, IAgencies agencies, IPaperCatalog
 {
     public static readonly Refusal None = Refusal.Of("no-agency", "您的岗位不属于制作文书的生态环境局。请先在“机构”中登记，或者切换岗位。");
 
-    // Set from their record whenever they are asked for: a template would change earlier ones.
+    // These papers are laid out from their record on every request, so a template would change earlier ones.
     private static readonly string[] OfRecords = ["DOC04", "DOC05", "DOC06", "DOC07", "DOC48", "REPORT"];
 
     public DateOnly Today => db.Today;
@@ -16,7 +16,7 @@ internal sealed class OwnAgency(PlatformDb db, IAgencies agencies, IPaperCatalog
 
     public Task<Agency?> Find(CancellationToken ct) => agencies.For(db.Caller.DivisionCode, ct);
 
-    /// <summary>Why the caller may not change what holds for the whole agency.</summary>
+    /// <summary>Why the caller may not change settings of the whole agency; null if he may.</summary>
     public Refusal? Beyond(Agency agency) =>
         agency.Division.StartsWith(db.Caller.Division, StringComparison.Ordinal)
             ? null

@@ -12,7 +12,7 @@ public sealed class Paper : IShared, ISearched, IVersioned, ISequenced, ITellsOf
 
     public required string Id { get; init; }
 
-    /// <summary>Kind of the thing it belongs to, e.g. <c>case</c>.</summary>
+    /// <summary>Type of the entity that the paper belongs to, e.g. <c>case</c>.</summary>
     public required string OwnerType { get; init; }
 
     [UnderSeal, NamesVisit]
@@ -52,7 +52,7 @@ public sealed class Paper : IShared, ISearched, IVersioned, ISequenced, ITellsOf
     /// <summary>The paper this one corrects, changes or revokes.</summary>
     public string? CorrectsId { get; init; }
 
-    /// <summary>The guests of its thing when it was issued.</summary>
+    /// <summary>The guests of the owning entity when the paper was issued.</summary>
     public string Guests { get; init; } = "";
     public string? CancelledReason { get; set; }
 }
@@ -81,19 +81,19 @@ public sealed record Service(
     string RecordedByName
 )
 {
-    /// <summary>送达地点; null where it was not kept.</summary>
+    /// <summary>送达地点; null where it was not recorded.</summary>
     public string? Place { get; init; }
 
     /// <summary>Number of the letter, the body that was entrusted or passed it on, the electronic address, or the medium of the notice; null for a paper
     /// that was handed over or left.</summary>
     public string? Through { get; init; }
 
-    /// <summary>Set where the program itself put the stamped paper before the party, at <see cref="RecordedAt"/>.</summary>
+    /// <summary>Set if the program itself delivered the stamped paper to the party, at <see cref="RecordedAt"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PortalDelivery? Portal { get; init; }
 }
 
-/// <summary>The digests of the files that arrived in the party's own pages, and who there said that he has them.</summary>
+/// <summary>The digests of the files that were delivered to the party's portal, and who acknowledged them there.</summary>
 public sealed record PortalDelivery(string SealName, string PdfSha256, string OfdSha256, string? AcknowledgedBy = null, DateTimeOffset? AcknowledgedAt = null);
 
 public enum ServiceMethod

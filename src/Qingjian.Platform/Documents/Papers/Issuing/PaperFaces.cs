@@ -6,7 +6,7 @@ namespace Qingjian.Platform.Documents.Papers.Issuing;
 /// programs on Windows use, and would print all in one face. LibreOffice asks fontconfig, so the table of stand-ins is written for it.</summary>
 internal sealed class PaperFaces(IOptions<FontOptions> options, ILogger<PaperFaces> log)
 {
-    /// <summary>Said when there is no Chinese font at all, with what to do.</summary>
+    /// <summary>The message when there is no Chinese font at all, with what to do.</summary>
     public const string NoFont =
         "本机没有中文字体，不能生成 PDF。请系统管理员在“系统设置”里上传字体，或者在服务器上执行 apt-get install fonts-noto-cjk fonts-arphic-ukai";
 
@@ -23,7 +23,7 @@ internal sealed class PaperFaces(IOptions<FontOptions> options, ILogger<PaperFac
         "WenQuanYi Micro Hei",
     ];
 
-    // Each face with others of its kind, the nearest first; then what is of another kind and yet legible.
+    // Each face with its substitutes: families of the same kind, the nearest first, and then families of another kind that are still legible.
     private static readonly Face[] Faces =
     [
         new(
@@ -60,10 +60,10 @@ internal sealed class PaperFaces(IOptions<FontOptions> options, ILogger<PaperFac
     /// <param name="Alike">Whether it is of the same kind.</param>
     internal sealed record StandIn(Face Face, string? By, bool Alike);
 
-    /// <summary>True when papers would come out as empty boxes; as last looked.</summary>
+    /// <summary>True when papers would come out as empty boxes, as of the last check.</summary>
     public bool NoneInstalled { get; private set; }
 
-    /// <summary>Looks which fonts are there and says it in the log when that changed.</summary>
+    /// <summary>Checks which fonts are installed, and logs a warning when the result has changed.</summary>
     /// <returns>One stand-in for each face; none where the machine has no fontconfig and prints by other means.</returns>
     public async Task<IReadOnlyList<StandIn>> Look(CancellationToken ct)
     {
@@ -83,7 +83,7 @@ internal sealed class PaperFaces(IOptions<FontOptions> options, ILogger<PaperFac
         return table;
     }
 
-    /// <summary>Pure: who stands in for whom, given the families that are there and those that were chosen for faces.</summary>
+    /// <summary>A pure function that picks a stand-in for each face, given the available families and those that were chosen for faces.</summary>
     public static IReadOnlyList<StandIn> Choose(IReadOnlySet<string> families, IReadOnlyDictionary<string, string>? chosen = null) =>
         [
             .. Faces.Select(face =>
@@ -95,7 +95,7 @@ internal sealed class PaperFaces(IOptions<FontOptions> options, ILogger<PaperFac
         ];
 
     /// <summary>The table as fontconfig reads it, before the settings of the machine.</summary>
-    /// <param name="folders">With uploaded fonts.</param>
+    /// <param name="folders">The folders with uploaded fonts.</param>
     public static string Configuration(IEnumerable<StandIn> table, params IEnumerable<string> folders)
     {
         var rules = table

@@ -7,7 +7,7 @@ namespace Qingjian.Platform.Documents.Papers.Issuing;
 
 /// <summary>What a paper is to be made of.</summary>
 /// <param name="Code">Code in <c>law/documents</c>.</param>
-/// <param name="Division">Division of the thing it belongs to.</param>
+/// <param name="Division">Division of the entity that the paper belongs to.</param>
 /// <param name="Words">The text, made when the number is known.</param>
 internal sealed record PaperDraft(string Code, string Division, Func<PaperHead, IReadOnlyList<Block>> Words)
 {
@@ -20,7 +20,7 @@ internal sealed record PaperDraft(string Code, string Division, Func<PaperHead, 
     /// <summary>The id for which its number was reserved; null gives it a new one.</summary>
     public string? Id { get; init; }
 
-    /// <summary>Makes its title of the name of its kind; null takes the name as it is.</summary>
+    /// <summary>Derives the title from the name of the paper's kind; null uses the name as it is.</summary>
     public Func<string, string>? Title { get; init; }
 
     /// <summary>Beijing day of a paper that was made on site. No template adds to the words that the party got.</summary>
@@ -46,10 +46,10 @@ public sealed record PaperHead(Agency Agency, string? Number, DateOnly Day)
     public SignOff Sign => new(Agency.Name, Day);
 }
 
-/// <summary>Issues papers: number, frozen text, DOCX and digest enter the house with the act that made them.</summary>
+/// <summary>Issues papers: number, frozen text, DOCX and digest are stored with the action that made them.</summary>
 internal sealed class PaperIssuer(IPaperCatalogue catalogue, IAgencies agencies, PublicSite site, NumberBook numbers, IFollowsPapers follower, ISignsForms forms)
 {
-    /// <summary>A kind of paper as it stands on a day.</summary>
+    /// <summary>The kind of paper in force on a day.</summary>
     public PaperKind KindOf(string code, DateOnly day) =>
         catalogue.PapersOn(day).FirstOrDefault(each => each.Code == code)
         ?? throw new InvalidOperationException($"law/documents has no row for the paper “{code}”.");
@@ -65,7 +65,7 @@ internal sealed class PaperIssuer(IPaperCatalogue catalogue, IAgencies agencies,
         var number = draft.Number ?? (kind.NumberWord is null ? null : await numbers.Take(db, agency, kind, id, today.Year, ct));
         if (kind.Numbered && number is null)
             throw new InvalidOperationException($"{draft.Code} is numbered: give it a number_word in law/documents, or the act a number.");
-        // The words keep the number that the party read.
+        // The paper's text keeps the number that the party read.
         var registered = draft.MadeOn is null ? number : await db.RegisteredNumber(number!, draft.Id, ct);
 
         var (head, title) = (new PaperHead(agency, number, today), draft.Title?.Invoke(kind.Name) ?? kind.Name);

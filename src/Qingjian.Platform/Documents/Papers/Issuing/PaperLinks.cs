@@ -12,7 +12,7 @@ namespace Qingjian.Platform.Documents.Papers.Issuing;
 /// <param name="IssuedByName">Who issued it.</param>
 public sealed record PaperLink(string Id, string Code, string Title, string? Number, DateOnly PrintedOn, string IssuedByName);
 
-/// <summary>Finds the papers of a thing.</summary>
+/// <summary>Finds the papers of an entity.</summary>
 public static class PaperLinks
 {
     /// <summary>The papers of an object, oldest first.</summary>

@@ -4,7 +4,7 @@ using Qingjian.Platform.Documents.Papers.Templates;
 
 namespace Qingjian.Platform.Documents.Papers.Issuing;
 
-/// <summary>How the rows of issued papers lie in the tables.</summary>
+/// <summary>Maps the rows of issued papers to their tables.</summary>
 internal static class PaperTables
 {
     public static void Map(ModelBuilder model)

@@ -3,8 +3,8 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Documents.Papers.Issuing;
 
-/// <summary>Makes PDF of DOCX with LibreOffice, run headless as a separate process with a time limit. Kept by digest, so each paper is converted
-/// once.</summary>
+/// <summary>Converts DOCX to PDF with LibreOffice, run headless as a separate process with a time limit. Results are cached by digest, so each paper is
+/// converted once.</summary>
 public sealed class PdfConverter : IDisposable
 {
     // PDF/A-2b, the form for archives, takes no longer than a plain PDF. LibreOffice reads this option from 7.4 on.
@@ -15,7 +15,7 @@ public sealed class PdfConverter : IDisposable
 
     private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(250);
 
-    // Setting it up is a third of a conversion, so it lasts as long as the program.
+    // Setting up a LibreOffice profile takes a third of a conversion, so one profile is kept for the life of the program.
     private readonly string profile = Path.Combine(Path.GetTempPath(), $"qj-office-{NewId.Make()}");
     private readonly MainDatabase database;
     private readonly PaperFaces faces;
@@ -30,10 +30,10 @@ public sealed class PdfConverter : IDisposable
     public async Task<Outcome<byte[]>> Convert(byte[] docx, string sha256, CancellationToken ct) =>
         (await Make([(docx, sha256)], _ => Task.CompletedTask, ct)).Try(out var made, out var why) ? made[0] : why;
 
-    /// <summary>The same for several papers, in one run of LibreOffice; in their order.</summary>
+    /// <summary>Converts several papers in one run of LibreOffice, and returns the PDFs in their order.</summary>
     public Task<Outcome<IReadOnlyList<byte[]>>> Convert(IReadOnlyList<byte[]> papers, CancellationToken ct) => Convert(papers, _ => Task.CompletedTask, ct);
 
-    /// <summary>The same, telling again and again how many are ready.</summary>
+    /// <summary>Converts several papers, repeatedly reporting how many are ready.</summary>
     public Task<Outcome<IReadOnlyList<byte[]>>> Convert(IReadOnlyList<byte[]> papers, Func<int, Task> done, CancellationToken ct) =>
         Make([.. papers.Select(docx => (docx, System.Convert.ToHexStringLower(SHA256.HashData(docx))))], done, ct);
 
@@ -48,7 +48,7 @@ public sealed class PdfConverter : IDisposable
         return made;
     }
 
-    /// <summary>Drops the kept PDF of a paper that could not be sealed, so that it is made anew once the missing font is there.</summary>
+    /// <summary>Deletes the cached PDF of a paper that could not be sealed, so that it is made again once the missing font is there.</summary>
     public void Forget(byte[] docx) => File.Delete(Kept(System.Convert.ToHexStringLower(SHA256.HashData(docx))));
 
     /// <summary>Whether the PDF of the DOCX with this digest is there already.</summary>
@@ -89,7 +89,7 @@ public sealed class PdfConverter : IDisposable
                 var made = Path.ChangeExtension(source, ".pdf");
                 if (!File.Exists(made))
                     return Refusal.Of("pdf-failed", "生成 PDF 失败，请下载 Word 文档，并告诉系统管理员检查 LibreOffice。");
-                // The temporary folder may lie on another disk: nobody is to read half a copy.
+                // The temporary folder may be on another disk, so the file is copied and then renamed. Nobody may read a partial copy.
                 var kept = Kept(Path.GetFileNameWithoutExtension(source));
                 var part = $"{kept}.{NewId.Make()}.part";
                 File.Copy(made, part);

@@ -3,8 +3,8 @@ using Qingjian.Platform.Documents.Papers.Writing;
 
 namespace Qingjian.Platform.Documents.Papers.Issuing;
 
-/// <summary>Addresses of the public pages. What is printed bears the setting <c>Site:PublicAddress</c> (e.g. https://example.gov.cn) or no address,
-/// because the one that an officer uses may be an inner one, and a paper never changes.</summary>
+/// <summary>Addresses of the public pages. Printed matter carries the address in the setting <c>Site:PublicAddress</c> (e.g. https://example.gov.cn) or none,
+/// because the address that an officer uses may be internal, and a paper never changes.</summary>
 public sealed class PublicSite(IConfiguration settings, IHttpContextAccessor reached)
 {
     /// <summary>Hexadecimal digits of the digest that go into the code: 128 bits, so that the code stays small enough to print.</summary>

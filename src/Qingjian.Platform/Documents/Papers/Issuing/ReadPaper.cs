@@ -33,7 +33,7 @@ public static class ReadPaper
         /// <summary>Whether it goes to the party.</summary>
         public bool ForParty { get; init; }
 
-        /// <summary>Name of the official seal that its PDF and OFD bear; null where it bears none.</summary>
+        /// <summary>Name of the official seal on the paper's PDF and OFD; null if it is not stamped.</summary>
         public string? StampedWith { get; init; }
 
         /// <summary>The lines of the agency's template in the place of agency, title and number; null for the built-in layout.</summary>
@@ -52,7 +52,7 @@ public static class ReadPaper
         /// <summary>The stored picture of a photo.</summary>
         public string? FileId { get; init; }
 
-        /// <summary>Of a row of a table: its cells, which the text joins.</summary>
+        /// <summary>For a table row: its cells, which the text joins.</summary>
         public IReadOnlyList<string>? Cells { get; init; }
     }
 
@@ -81,7 +81,7 @@ public static class ReadPaper
         }
     }
 
-    /// <summary>Duty of whoever may open the papers of his area.</summary>
+    /// <summary>Permission to open the papers of the caller's area.</summary>
     internal const Permission Reads = Permission.ReadCases;
 
     internal static void Map(RouteGroupBuilder papers)
@@ -123,7 +123,7 @@ public static class ReadPaper
         await Stamped(db, paper, ofd: true, ct)
         ?? Refusal.Of("paper-unstamped", "这份文书没有加盖电子印章，没有 OFD 文件。").WithStatus(StatusCodes.Status404NotFound);
 
-    /// <summary>What an addressee gets who has one link to it: the stamped PDF, or else the DOCX.</summary>
+    /// <summary>The file for an addressee who has a single link to the paper: the stamped PDF, or else the DOCX.</summary>
     public static async Task<Outcome<FileContentHttpResult>> AsSent(ModuleDb db, Paper paper, CancellationToken ct) =>
         await Stamped(db, paper, ofd: false, ct) ?? await Bytes(db, paper, ct);
 

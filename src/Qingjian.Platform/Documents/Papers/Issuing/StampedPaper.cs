@@ -15,11 +15,11 @@ public sealed class StampedPaper
     public required string ApprovedByName { get; init; }
     public required string KeeperName { get; init; }
 
-    /// <summary>Both digests are entries of the evidence log, under the thing that owns the paper.</summary>
+    /// <summary>Both digests are entries of the evidence log, under the entity that owns the paper.</summary>
     public required string PdfSha256 { get; init; }
     public required string OfdSha256 { get; init; }
 
-    /// <summary>Why this use of the seal was annulled; null while it holds.</summary>
+    /// <summary>Why this use of the seal was annulled; null while it is valid.</summary>
     public string? AnnulledReason { get; set; }
 }
 
@@ -41,7 +41,7 @@ public sealed class StampedFiles
 /// <summary>Finds stamped papers.</summary>
 public static class StampedPapers
 {
-    /// <summary>By the id of the paper, for those of some papers that bear a seal.</summary>
+    /// <summary>The valid stamps of the given papers, by paper id.</summary>
     public static Task<Dictionary<string, StampedPaper>> Stamped(this ModuleDb db, IReadOnlyCollection<string> paperIds, CancellationToken ct) =>
         db.Set<StampedPaper>()
             .AsNoTracking()
@@ -52,7 +52,7 @@ public static class StampedPapers
     public static Task<StampedFiles> FilesOf(this ModuleDb db, StampedPaper stamped, CancellationToken ct) =>
         db.Set<StampedFiles>().AsNoTracking().SingleAsync(each => each.Id == stamped.Id, ct);
 
-    /// <summary>The one whose PDF or OFD has this SHA-256 (lower-case hexadecimal), in whatever area and even if it was annulled.</summary>
+    /// <summary>The stamped paper whose PDF or OFD has this SHA-256 (lower-case hexadecimal), in any area and even if it was annulled.</summary>
     public static Task<StampedPaper?> StampedWithDigest(this ModuleDb db, string sha256, CancellationToken ct) =>
         db.Set<StampedPaper>().AsNoTracking().OrderBy(each => each.Id).FirstOrDefaultAsync(each => each.PdfSha256 == sha256 || each.OfdSha256 == sha256, ct);
 }

@@ -9,7 +9,7 @@ public static class HandedOverNumbers
 {
     /// <summary>The number under which such a paper is registered: its own, or a marked form of it if another paper has or has reserved that one.</summary>
     /// <param name="db">Context of the pending change.</param>
-    /// <param name="number">As it stands on the paper.</param>
+    /// <param name="number">The number as printed on the paper.</param>
     /// <param name="paperId">The id for which it was reserved; null for a number that the server did not give.</param>
     /// <param name="ct">Cancels.</param>
     public static async Task<string> RegisteredNumber(this ModuleDb db, string number, string? paperId, CancellationToken ct)

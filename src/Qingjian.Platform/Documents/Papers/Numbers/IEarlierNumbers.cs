@@ -4,6 +4,6 @@ namespace Qingjian.Platform.Documents.Papers.Numbers;
 /// them. Register with <c>AddScoped&lt;IEarlierNumbers, …&gt;()</c>.</summary>
 public interface IEarlierNumbers
 {
-    /// <summary>Every such number in whose text the year stands, as it was written and from every area.</summary>
+    /// <summary>Every such number whose text contains the year, as it was written and from every area.</summary>
     Task<IReadOnlyList<string>> Of(int year, CancellationToken ct);
 }

@@ -8,9 +8,9 @@ namespace Qingjian.Platform.Documents.Papers.Numbers;
 /// <param name="Kind">Word of the series.</param>
 /// <param name="Papers">Titles that share it.</param>
 /// <param name="Lead">代字.</param>
-/// <param name="Entered">The last number given elsewhere, as somebody entered it; null while nobody has.</param>
-/// <param name="Brought">The highest number among the papers that were brought in; nought for none.</param>
-/// <param name="Given">The highest number given here; nought for none.</param>
+/// <param name="Entered">The last number issued elsewhere, as somebody entered it; null while nobody has.</param>
+/// <param name="Brought">The highest number among the imported papers; zero for none.</param>
+/// <param name="Given">The highest number issued here; zero for none.</param>
 /// <param name="Next">The next number as it will be printed.</param>
 public sealed record SeriesState(string Kind, string Papers, string Lead, bool Padded, int? Entered, int Brought, int Given, string Next)
 {
@@ -18,13 +18,13 @@ public sealed record SeriesState(string Kind, string Papers, string Lead, bool P
     internal int Used => Math.Max(Entered ?? 0, Brought);
 }
 
-/// <summary>What somebody says of one series.</summary>
+/// <summary>What a user enters about one series.</summary>
 /// <param name="Kind">Word of the series.</param>
 /// <param name="Lead">代字.</param>
-/// <param name="Used">The last number given elsewhere this year; nought for none.</param>
+/// <param name="Used">The last number issued elsewhere this year; zero for none.</param>
 public sealed record SeriesEntry(string Kind, string Lead, int Used);
 
-/// <summary>The series of document numbers: how each is written, and where it goes on. Every number of a paper is taken here.</summary>
+/// <summary>The series of document numbers: how each is written, and where it continues. Every number of a paper is taken here.</summary>
 public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IEarlierNumbers> earlier)
 {
     private const int MaxUsed = 99_999;
@@ -32,7 +32,8 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
     [GeneratedRegex(@"^[\p{L}0-9（）()]{1,20}$")]
     private static partial Regex Fit { get; }
 
-    /// <summary>Whether somebody has said where the series of an agency go on, and again after a restore. Until then a paper might repeat a number.</summary>
+    /// <summary>Whether somebody has confirmed where an agency's series continue, which is needed again after a restore. Until then a paper might repeat a
+    /// number.</summary>
     public static async Task<bool> IsChecked(ModuleDb db, string division, CancellationToken ct) =>
         await db.Set<NumberStart>().AnyAsync(start => start.Division == division, ct)
         && !await db.Set<NumberCheck>().AnyAsync(check => check.Division == division, ct);
@@ -89,7 +90,7 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
         ];
     }
 
-    /// <summary>The highest of this year's numbers that were brought in, for each 代字 that none of these series has.</summary>
+    /// <summary>The highest of this year's imported numbers, for each 代字 that none of these series has.</summary>
     public async Task<List<string>> Unmatched(IReadOnlyList<SeriesState> series, int year, CancellationToken ct) =>
         [
             .. from number in await Brought(year, ct)
@@ -99,8 +100,8 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
             select same.MaxBy(each => each.Sequence)!.Text,
         ];
 
-    /// <summary>Adds to the pending change how some series are written and how far they had come; all others had no number yet, unless that was said
-    /// before. Gives why not, or null.</summary>
+    /// <summary>Adds to the pending change how some series are written and their last used numbers. All other series count as unused, unless a number was
+    /// entered before. Returns a refusal, or null.</summary>
     public async Task<Refusal?> Enter(ModuleDb db, Agency agency, IReadOnlyList<SeriesEntry> entries, CancellationToken ct)
     {
         var (all, year) = (await Of(db, agency, ct), db.Today.Year);
@@ -132,7 +133,7 @@ public sealed partial class NumberBook(IPaperCatalogue catalogue, IEnumerable<IE
         return null;
     }
 
-    /// <summary>Adds another form of one series to the pending change, or says in a field why not.</summary>
+    /// <summary>Adds a new number format for one series to the pending change, or returns a refusal for the given field.</summary>
     internal static async Task<Refusal?> Reform(
         ModuleDb db,
         Agency agency,

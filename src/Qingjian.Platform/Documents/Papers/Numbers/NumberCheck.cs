@@ -2,7 +2,8 @@ using Qingjian.Platform.Documents.Papers.Issuing;
 
 namespace Qingjian.Platform.Documents.Papers.Numbers;
 
-/// <summary>An agency may have given numbers that the restored data lack. The row stays until somebody has said where its series go on.</summary>
+/// <summary>Marks an agency that may have issued numbers that the restored data lack. The row stays until somebody has confirmed where the agency's series
+/// continue.</summary>
 public sealed class NumberCheck
 {
     /// <summary>Id of the agency.</summary>

@@ -11,7 +11,7 @@ internal static class NumberSeries
     /// <param name="Kind">Word of the series.</param>
     /// <param name="Papers">Titles that share it.</param>
     /// <param name="Last">Highest number given this year, here or before.</param>
-    /// <param name="Missing">How many the register lacks between those given elsewhere and the last.</param>
+    /// <param name="Missing">How many numbers the register lacks between those issued elsewhere and the last.</param>
     /// <param name="Next">The next number as it will be printed.</param>
     internal sealed record Series(string Kind, string Papers, int Last, int Cancelled, int Missing, string Lead, bool Padded, string Next);
 

@@ -1,6 +1,6 @@
 namespace Qingjian.Platform.Documents.Papers.Numbers;
 
-/// <summary>How far an agency had come in one series and year before it numbered its papers here, as somebody entered it.</summary>
+/// <summary>The last number that an agency had used in one series and year before it numbered its papers here, as somebody entered it.</summary>
 internal sealed class NumberStart
 {
     public required string Division { get; init; }
@@ -9,9 +9,9 @@ internal sealed class NumberStart
     public required string Kind { get; init; }
     public int Year { get; init; }
 
-    /// <summary>代字 at the time of the entry. Another agency that writes the same words goes on above this number too.</summary>
+    /// <summary>代字 at the time of the entry. Another agency that writes the same words also continues above this number.</summary>
     public required string Lead { get; set; }
 
-    /// <summary>The last number that was given elsewhere; nought for none.</summary>
+    /// <summary>The last number that was issued elsewhere; zero for none.</summary>
     public int Used { get; set; }
 }

@@ -1,7 +1,7 @@
 namespace Qingjian.Platform.Documents.Papers.Numbers;
 
 /// <summary>A document number as bureaus write it: 银环罚〔2026〕3号, 银环罚字[2026]第003号.</summary>
-/// <param name="Lead">代字: all before the year.</param>
+/// <param name="Lead">代字: everything before the year.</param>
 internal sealed partial record WrittenNumber(string Lead, int Year, int Sequence, string Text)
 {
     [GeneratedRegex(@"^(?<lead>.+?)[〔﹝【\[(<](?<year>[0-9]{4})年?[〕﹞】\])>]第?(?<sequence>[0-9]{1,6})(?![0-9])")]

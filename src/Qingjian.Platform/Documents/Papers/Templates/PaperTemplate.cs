@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Documents.Papers.Templates;
 /// <summary>A Word template of one agency as it was uploaded. Its bytes never change; another wording is another edition.</summary>
 internal sealed class PaperTemplate : IVersioned
 {
-    /// <summary>In the place of a code: for every kind that has no template of its own.</summary>
+    /// <summary>The code of the general template, which applies to every kind that has no template of its own.</summary>
     public const string General = "ALL";
 
     public required string Id { get; init; }

@@ -17,7 +17,7 @@ internal static partial class Placeholders
     /// <summary>Words that every paper has in its head.</summary>
     public static readonly string[] Head = [Agency, Title, Number];
 
-    /// <summary>Stands for agency and date where a template is made.</summary>
+    /// <summary>The placeholder paragraph that stands for agency and date when a template is generated.</summary>
     public static readonly Paragraph ClosingLine = new(Written(Closing));
 
     /// <summary>Also with the braces and blanks of a Chinese keyboard.</summary>
@@ -45,17 +45,17 @@ internal static partial class Placeholders
             ["机关电话"] = head.Agency.Phone,
         };
 
-    /// <summary>The name of the placeholder that is all of a paragraph; null for anything else.</summary>
+    /// <summary>The name of the placeholder that makes up a whole paragraph; null for anything else.</summary>
     public static string? Alone(OpenXmlElement element) =>
         element is W.Paragraph paragraph && Said(paragraph).Trim() is var text && Pattern.Match(text) is { Success: true } found && found.Length == text.Length
             ? found.Groups[1].Value
             : null;
 
-    /// <summary>The paragraphs that are printed. A text box is kept twice, once for older programs.</summary>
+    /// <summary>The paragraphs that are printed. A text box is stored twice, and its copy for older programs is skipped.</summary>
     public static IEnumerable<W.Paragraph> Paragraphs(OpenXmlElement within) =>
         within.Descendants().Prepend(within).OfType<W.Paragraph>().Where(each => !each.Ancestors<AlternateContentFallback>().Any());
 
-    /// <summary>What a paragraph reads; a page number is ×.</summary>
+    /// <summary>The text of a paragraph, with × for a page number.</summary>
     public static string Said(W.Paragraph paragraph)
     {
         var (said, fields) = (new List<string>(), 0);
@@ -82,8 +82,8 @@ internal static partial class Placeholders
         return string.Concat(said);
     }
 
-    /// <summary>Puts words in, each in the letters of its first brace. Office programs split a placeholder over runs as they please. What is put in is not
-    /// read again, so it stays text.</summary>
+    /// <summary>Replaces the placeholders, each in the formatting of its first brace, because office programs may split a placeholder over several runs.
+    /// Inserted text is not scanned again, so it stays plain text.</summary>
     public static void Fill(W.Paragraph paragraph, IReadOnlyDictionary<string, string> words)
     {
         var texts = Own<W.Text>(paragraph).ToList();

@@ -8,11 +8,11 @@ using W = DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Qingjian.Platform.Documents.Papers.Templates;
 
-/// <summary>Why a file cannot be a template. Whatever would let the DOCX say something else than the frozen text is a fault, and so is whatever runs or
-/// fetches when it is opened.</summary>
+/// <summary>Finds why a file cannot be a template. Anything that would let the DOCX say something other than the frozen text is a fault, and so is anything
+/// that runs or fetches when it is opened.</summary>
 internal static partial class TemplateFaults
 {
-    /// <summary>Bytes of a template: each paper made of it keeps a copy.</summary>
+    /// <summary>The maximum size of a template in bytes. Each paper made from it stores a copy.</summary>
     public const int Max = 2 << 20;
     public const string TooLarge = "文件超过 2 MB。请压缩其中的图片，并且不要嵌入字体。";
     private const int MaxUnpacked = 8 << 20,
@@ -20,7 +20,7 @@ internal static partial class TemplateFaults
         Deepest = 64,
         LongestParagraph = 2000;
 
-    // Half points.
+    // In half points.
     private const int Smallest = 12;
     public const string Unreadable = "文件不是 Word 文档，或者已经损坏。请用 Word 或者 WPS 打开，另存为“Word 文档（*.docx）”。";
     private const string Macros = "文件含有宏，或者是模板格式。请另存为“Word 文档（*.docx）”。";
@@ -82,7 +82,7 @@ internal static partial class TemplateFaults
             }
             catch (XmlException) when (Path.GetExtension(entry.Name) is not (".xml" or ".rels"))
             {
-                // A picture.
+                // The entry is not XML, e.g. a picture.
             }
         }
         return [.. faults];

@@ -5,7 +5,7 @@ using W = DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Qingjian.Platform.Documents.Papers.Templates;
 
-/// <summary>Sets a paper into a template that has no fault. The frozen text is read off the filled document, so the two say the same.</summary>
+/// <summary>Fills a valid template with a paper. The frozen text is read back from the filled document, so the two say the same.</summary>
 internal sealed class TemplateFill
 {
     private static readonly (string Name, double Twips)[] Units = [("mm", 144 / 2.54), ("cm", 1440 / 2.54), ("in", 1440), ("pt", 20), ("pc", 240), ("pi", 240)];
@@ -24,7 +24,7 @@ internal sealed class TemplateFill
 
     /// <summary>The paper with the template's wording, and its DOCX.</summary>
     /// <param name="template">The template's bytes.</param>
-    /// <param name="paper">The paper as its act wrote it.</param>
+    /// <param name="paper">The paper as its action wrote it.</param>
     /// <param name="words">What the placeholders within lines stand for.</param>
     /// <param name="at">Instant in the file's properties.</param>
     /// <param name="check">Address of the check page for the final text; null leaves the code out.</param>
@@ -60,7 +60,7 @@ internal sealed class TemplateFill
             ? (long)(Twips(width) - Twips(margin.Left) - Twips(margin.Right))
             : PaperLook.TextWidth;
 
-    // Not every program writes a whole number: some a fraction, some a length with its unit.
+    // Not every program writes a whole number: some write a fraction, some a length with its unit.
     private static double Twips(OpenXmlSimpleType? length)
     {
         var text = length?.InnerText ?? "0";
@@ -73,7 +73,7 @@ internal sealed class TemplateFill
         var elements = body.ChildElements.Where(each => each != page).ToList();
         var places = elements.FindAll(each => Placeholders.Alone(each) is { } name && !words.ContainsKey(name));
         var sections = Sections(paper.Blocks, [.. places.Select(place => Placeholders.Alone(place)!)]);
-        // A paper with other headings than the template's stands whole in the place of all sections.
+        // A paper whose headings differ from the template's is inserted whole in place of all sections.
         if (sections.Count < places.Count)
         {
             var first = elements.IndexOf(places[0]);
@@ -109,7 +109,7 @@ internal sealed class TemplateFill
         return paper with { Head = head, Blocks = blocks, Margins = [.. margins] };
     }
 
-    // The blocks for each name; only two parts, text and closing, where the headings are not these.
+    // The blocks for each section name. If the paper's headings differ from these names, there are only two parts: text and closing.
     private static List<List<Block>> Sections(IReadOnlyList<Block> blocks, IReadOnlyList<string> names)
     {
         List<Block> closing = blocks is [.., var last] && (last is SignOff || last == Placeholders.ClosingLine) ? [last] : [];
@@ -143,7 +143,7 @@ internal sealed class TemplateFill
         Enum.GetValues<ParagraphKind>()
             .FirstOrDefault(kind => styles[PaperBlocks.StyleOf(kind)] == paragraph.ParagraphProperties?.ParagraphStyleId?.Val?.Value);
 
-    // Running text takes the letters and the line pitch that its placeholder was given.
+    // Running text takes the character formatting and the line pitch of its placeholder.
     private void Append(List<Block> section, W.Paragraph place)
     {
         var letters = place.Descendants<W.Run>().First(run => run.InnerText.Trim().Length > 0).RunProperties;
@@ -173,7 +173,7 @@ internal sealed class TemplateFill
     private string Fitted(string? width) =>
         (long.Parse(width!, CultureInfo.InvariantCulture) * TextWidth(page) / PaperLook.TextWidth).ToString(CultureInfo.InvariantCulture);
 
-    // Office programs keep the names of styles and change their ids; a style that was deleted comes back.
+    // Office programs keep the names of styles but change their ids. A style that was deleted is added again.
     private static Dictionary<string, string> OwnStyles(MainDocumentPart main)
     {
         var all = (main.StyleDefinitionsPart ?? main.AddNewPart<StyleDefinitionsPart>()).Styles ??= new W.Styles();
@@ -201,7 +201,7 @@ internal sealed class TemplateFill
 
     private static W.HeaderFooterValues KindOf(W.HeaderFooterReferenceType reference) => reference.Type?.Value ?? W.HeaderFooterValues.Default;
 
-    // No placeholder: every page bears the code, whatever became of the head.
+    // The code has no placeholder: every page carries it, whatever the template did to the header.
     private void AddCode(byte[] code)
     {
         foreach (var kind in PageKinds().Where(kind => page.Elements<W.HeaderReference>().All(each => KindOf(each) != kind)).ToList())

@@ -19,7 +19,7 @@ internal sealed record TemplateKind(string Code, string Name, PaperHead Head, Pa
     public byte[] BuiltIn(DateTimeOffset at) =>
         PaperWriter.Write(new(Code, Written(Placeholders.Agency), Written(Title), Written(Number), [.. Text(Written), ClosingLine]), PaperLook.Official, at);
 
-    /// <summary>The general template with the sections of this kind in the place of the whole text.</summary>
+    /// <summary>The general template with this kind's sections in place of the placeholder for the whole text.</summary>
     public byte[] Within(byte[] general, DateTimeOffset at) =>
         TemplateFill
             .Of(general, new(Code, Head.Agency.Name, Name, null, [.. Text(Written), ClosingLine]), Words.Keys.ToDictionary(word => word, Written), at, _ =>
@@ -27,7 +27,8 @@ internal sealed record TemplateKind(string Code, string Name, PaperHead Head, Pa
             )
             .Docx;
 
-    /// <summary>Why a file cannot be its template. One without a fault is filled once, so that no act fails on it later.</summary>
+    /// <summary>Why a file cannot be the template of this kind. A file without a fault is filled once as a trial, so that no action fails on it
+    /// later.</summary>
     public IReadOnlyList<string> Faults(byte[] file, DateTimeOffset at)
     {
         if (TemplateFaults.Of(file, Sections, [.. Words.Keys]) is [_, ..] faults)

@@ -11,13 +11,13 @@ namespace Qingjian.Platform.Documents.Papers.Writing;
 /// <param name="Lines">Its paragraphs.</param>
 public sealed record MarginRemark(int Start, int End, IReadOnlyList<string> Lines);
 
-/// <summary>Sets a plain text as a Word document with comments (批注).</summary>
+/// <summary>Writes a plain text as a Word document with comments (批注).</summary>
 public static class CommentedText
 {
     /// <summary>The DOCX bytes. Each line of the text is a paragraph, and a remark may run across several.</summary>
     /// <param name="text">The text.</param>
     /// <param name="remarks">The comments.</param>
-    /// <param name="author">Whose name they bear.</param>
+    /// <param name="author">The author's name on the comments.</param>
     public static byte[] Write(string text, IReadOnlyList<MarginRemark> remarks, string author)
     {
         using var stream = new MemoryStream();

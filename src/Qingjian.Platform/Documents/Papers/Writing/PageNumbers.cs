@@ -3,7 +3,7 @@ using PdfSharp.Pdf;
 
 namespace Qingjian.Platform.Documents.Papers.Writing;
 
-/// <summary>Stamps running numbers on the pages of a bound file, at the upper right as each is read, whatever its size and turn.</summary>
+/// <summary>Stamps running numbers on the pages of a bound file, at the upper right as each page is read, whatever its size and rotation.</summary>
 internal static class PageNumbers
 {
     private const string FontName = "/QjPage";
@@ -12,7 +12,7 @@ internal static class PageNumbers
     /// <summary>Numbers the pages from 1, leaving out the first <paramref name="unnumbered"/>.</summary>
     public static void Stamp(PdfDocument bound, int unnumbered)
     {
-        // Figures need no font of our own: every reader has this one.
+        // Digits need no embedded font: every PDF reader has this one.
         var font = new PdfDictionary(bound);
         font.Elements.SetName("/Type", "/Font");
         font.Elements.SetName("/Subtype", "/Type1");
@@ -26,7 +26,7 @@ internal static class PageNumbers
             fonts.Elements[FontName] = font.Reference;
             page.Contents.PrependContent().CreateStream("q\n"u8.ToArray());
             var number = FormattableString.Invariant($"{Place(page)} Tm ({at - unnumbered + 1:000}) Tj");
-            // First as a white rim, for a scan that is dark in that corner.
+            // The number is first drawn as a white outline, for a scan that is dark in that corner.
             var stamp = $"\nQ q 0 g 1 G 2 w 1 j BT {FontName} 12 Tf 1 Tr {number} 0 Tr {number} ET Q\n";
             page.Contents.AppendContent().CreateStream(Encoding.ASCII.GetBytes(stamp));
         }
@@ -35,7 +35,7 @@ internal static class PageNumbers
     private static string Place(PdfPage page)
     {
         var box = Shown(page);
-        // Scanner apps make a point of each pixel; such a page is read and printed scaled down to A4.
+        // Scanner apps use one point per pixel. Such a page is read and printed scaled down to A4.
         var size = Math.Max(1, Math.Min(box.Width, box.Height) / A4Width);
         var (inward, down) = (56 * size, 30 * size);
         var (cos, sin, x, y) = ((page.Elements.GetInteger("/Rotate") % 360 + 360) % 360) switch
@@ -48,7 +48,7 @@ internal static class PageNumbers
         return FormattableString.Invariant($"{cos * size:0.##} {sin * size:0.##} {-sin * size:0.##} {cos * size:0.##} {x:0.#} {y:0.#}");
     }
 
-    // A box names any two opposite corners, and readers show what lies within both boxes.
+    // A box may be given by any two opposite corners, and readers show the intersection of both boxes.
     private static XRect Shown(PdfPage page)
     {
         var sheet = Between(page.MediaBox);

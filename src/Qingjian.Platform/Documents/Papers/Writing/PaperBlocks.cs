@@ -10,7 +10,7 @@ internal static class PaperBlocks
 {
     private const int LabelWidth = 1500;
 
-    // In characters: a row that may not be split is cut off where it is higher than a page, and so few words (同意结案) say nothing by themselves.
+    // In characters. A row that may not be split is cut off if it is higher than a page, and a formula of very few words (同意结案) says nothing by itself.
     private const int LongestUnsplit = 500,
         LongestFormula = 40;
 
@@ -52,7 +52,7 @@ internal static class PaperBlocks
         return paragraph;
     }
 
-    /// <summary>The ending never stands on a page of its own: the last paragraphs or rows that say something go with it.</summary>
+    /// <summary>The ending is never alone on a page: the last non-empty paragraphs or rows stay with it.</summary>
     private static void KeepWithNext(Body body, int lines)
     {
         var kept = 0;
@@ -66,7 +66,7 @@ internal static class PaperBlocks
         static IEnumerable<OpenXmlElement> Upwards(OpenXmlElement each) => each is W.Table ? each.Elements<TableRow>().Reverse() : new[] { each };
     }
 
-    // A row stays with what follows by its paragraphs.
+    // A row is kept with what follows by marking its paragraphs.
     private static void Keep(OpenXmlElement line)
     {
         foreach (var paragraph in line.Descendants().Prepend(line).OfType<W.Paragraph>().ToList())

@@ -8,12 +8,12 @@ namespace Qingjian.Platform.Documents.Papers.Writing;
 /// <param name="Colour">RRGGBB.</param>
 public sealed record ChartSeries(string Name, IReadOnlyList<decimal?> Values, string Colour);
 
-/// <summary>A chart as the office formats know it: its figures stand in the file, so that it is drawn by the reader's own program and stays sharp.</summary>
+/// <summary>A native office chart. Its figures are stored in the file, so that the reader's own program draws it and it stays sharp.</summary>
 /// <param name="Title">Above the chart.</param>
 /// <param name="Categories">Along the axis.</param>
 /// <param name="Series">Bars or lines.</param>
 /// <param name="Lines">Lines instead of bars.</param>
-/// <param name="Lying">Bars from left to right, for long names.</param>
+/// <param name="Lying">Horizontal bars, for long names.</param>
 public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, IReadOnlyList<ChartSeries> Series, bool Lines = false, bool Lying = false)
 {
     private static readonly XNamespace C = "http://schemas.openxmlformats.org/drawingml/2006/chart";
@@ -101,7 +101,7 @@ public sealed record PaperChart(string Title, IReadOnlyList<string> Categories, 
             Val("crossAx", "1"),
             Val("crosses", Lying ? "max" : "autoZero"),
             Val("crossBetween", "between"),
-            // A few things are not counted in halves.
+            // Small whole counts get no fractional ticks on the axis.
             values.TrueForAll(value => decimal.IsInteger(value) && Math.Abs(value) <= 8)
                 ? Val("majorUnit", "1")
                 : null

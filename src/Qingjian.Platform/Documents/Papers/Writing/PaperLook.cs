@@ -34,8 +34,8 @@ public sealed class PaperLook
     /// <summary>225 mm in 22 lines.</summary>
     internal const int LinePitch = 579;
 
-    // 156 mm in 28 characters of 16 pt: each two per cent narrower. A character grid spreads Latin letters and is read differently by
-    // office programs; between letters that are set closer, LibreOffice drops a comma at the end of a line.
+    // Fits 28 characters of 16 pt into 156 mm by making each two per cent narrower. A character grid would spread Latin letters, and office programs interpret
+    // it differently. With condensed letter spacing, LibreOffice drops a comma at the end of a line.
     private const int Narrower = 98;
     private const string Fangsong = "仿宋_GB2312",
         Kaiti = "楷体_GB2312",
@@ -220,7 +220,7 @@ public sealed class PaperLook
     internal bool IsOfficial { get; }
     internal PageMargin Margin { get; }
 
-    /// <summary>What holds where no style says otherwise.</summary>
+    /// <summary>The default formatting, which applies where no style says otherwise.</summary>
     internal PaperStyle Basis { get; }
     internal IReadOnlyList<PaperStyle> Styles { get; }
 
@@ -241,14 +241,14 @@ public sealed class PaperLook
 /// <param name="Size">Half points.</param>
 internal sealed record PaperStyle(string Id, string Name, string Face, int Size)
 {
-    /// <summary>Font of Latin letters and figures; null for the same.</summary>
+    /// <summary>Font of Latin letters and figures; null for the main font.</summary>
     public string? Latin { get; init; }
     public JustificationValues At { get; init; } = JustificationValues.Both;
 
-    /// <summary>Two characters at the beginning.</summary>
+    /// <summary>The first line is indented by two characters.</summary>
     public bool Indented { get; init; }
 
-    /// <summary>Height of a line, as a measure or (not <see cref="Exact"/>) in 240ths of the usual one; null for the usual one.</summary>
+    /// <summary>Line height, as a length or (if not <see cref="Exact"/>) in 240ths of the normal height; null for the normal height.</summary>
     public int? Line { get; init; } = PaperLook.LinePitch;
     public bool Exact { get; init; } = true;
     public int Before { get; init; }
@@ -258,7 +258,7 @@ internal sealed record PaperStyle(string Id, string Name, string Face, int Size)
     /// <summary>RRGGBB.</summary>
     public string? Colour { get; init; }
 
-    /// <summary>Of its letters, in per cent.</summary>
+    /// <summary>The width of the letters, in per cent.</summary>
     public int Width { get; init; } = 100;
 
     public RunFonts Fonts =>
@@ -284,7 +284,7 @@ internal sealed record PaperStyle(string Id, string Name, string Face, int Size)
         var paragraph = new StyleParagraphProperties();
         if (KeepNext)
             paragraph.KeepNext = new KeepNext();
-        // On the grid of the running text, LibreOffice gives every line of a form or title whole lines of that text.
+        // If snapped to the grid of the running text, LibreOffice rounds every line of a form or title up to whole grid lines.
         if (Line != PaperLook.LinePitch)
             paragraph.SnapToGrid = new SnapToGrid { Val = false };
         paragraph.SpacingBetweenLines = Lines;

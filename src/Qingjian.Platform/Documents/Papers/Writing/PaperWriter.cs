@@ -4,7 +4,7 @@ using DocumentFormat.OpenXml.Wordprocessing;
 
 namespace Qingjian.Platform.Documents.Papers.Writing;
 
-/// <summary>Sets papers as DOCX, on A4.</summary>
+/// <summary>Writes papers as DOCX, on A4.</summary>
 public static class PaperWriter
 {
     /// <summary>The DOCX bytes; the same for the same paper, look, instant and address.</summary>
@@ -52,7 +52,7 @@ public static class PaperWriter
         var (basis, size) = (look.Basis, $"{look.Basis.Size}");
         var letters = new RunPropertiesBaseStyle(basis.Fonts, new FontSize { Val = size }, new FontSizeComplexScript { Val = size });
         if (look.IsOfficial)
-            // Figures and Latin letters are no Chinese: under that language office programs break them anywhere.
+            // Figures and Latin letters are not marked as Chinese, because under that language office programs break them anywhere.
             letters.Append(new Languages { Val = "en-US", EastAsia = "zh-CN" });
         var lines = basis.Lines;
         lines.Before = "0";

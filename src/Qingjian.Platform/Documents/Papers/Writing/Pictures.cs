@@ -22,7 +22,7 @@ internal static class Pictures
         return png.GetGraphic(6);
     }
 
-    /// <summary>The check code, 18 mm square, in the head of the page; it stands over the margin and moves no text.</summary>
+    /// <summary>The check code, 18 mm square, in the page header. It floats over the margin and moves no text.</summary>
     public static Run CheckCode(HeaderPart part, byte[] png)
     {
         var graphic = Graphic(part.AddImagePart(ImagePartType.Png), png, part, 18 * Millimetre, 18 * Millimetre, 1, "核验码");

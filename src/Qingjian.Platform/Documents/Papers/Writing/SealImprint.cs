@@ -5,7 +5,7 @@ namespace Qingjian.Platform.Documents.Papers.Writing;
 /// <summary>A page that is bound with others loses its digital signature. Its seal stays as a picture, so that no reader reports a broken signature.</summary>
 internal static class SealImprint
 {
-    /// <param name="page">Of a paper that this program stamped, after it was taken over into the bound file.</param>
+    /// <param name="page">A page of a paper that this program stamped, after it was copied into the bound file.</param>
     public static void Flatten(PdfPage page)
     {
         if (page.Elements.GetArray("/Annots") is not { } marks)

@@ -79,7 +79,7 @@ internal sealed class IssuedSeal
                 "seal-maker-signature",
                 "制章人的签名没有通过验证：文件被改动过，或者签名算法不受支持。请向制章单位重新索取国密 SM2 的印章文件。"
             );
-        // Real seals outlast their maker's certificate, and some are dated before it.
+        // Real seals outlive their maker's certificate, and some are dated before it.
         return seal.madeAt > seal.maker.View.NotAfter
             ? Refusal.Of("seal-maker-certificate", "制作这枚印章时，制章人的证书已经到期。请制章单位重新制作。")
             : seal;
@@ -98,7 +98,7 @@ internal sealed class IssuedSeal
             )
         : null;
 
-    // Readers encode the seal anew before they compare it, so only DER can be embedded unchanged.
+    // Readers re-encode the seal before they compare it, so only DER can be embedded unchanged.
     private static IssuedSeal? Parse(byte[] file)
     {
         using var reader = new StreamReader(new MemoryStream(file));

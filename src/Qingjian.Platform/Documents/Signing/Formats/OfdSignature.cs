@@ -67,7 +67,7 @@ public static class OfdSignature
             : SignatureCheck.Changed;
     }
 
-    // A zip without a readable signature in its comment.
+    // Gives the verdict for a zip that has no readable signature in its comment.
     private static SignatureCheck Classify(byte[] file)
     {
         using var zip = new ZipArchive(new MemoryStream(file));

@@ -53,7 +53,7 @@ internal static class PdfSealField
     /// <summary>A text in the syntax of PDF.</summary>
     public static string Text(string text) => $"<FEFF{Convert.ToHexString(Encoding.BigEndianUnicode.GetBytes(text))}>";
 
-    // Multiplying keeps the text under the seal black, as under ink.
+    // The multiply blend mode keeps the text under the seal black, as under real ink.
     private static long Appearance(PdfUpdate update, byte[] png, double width, double height)
     {
         using var picture = new MagickImage(png, MagickFormat.Png);

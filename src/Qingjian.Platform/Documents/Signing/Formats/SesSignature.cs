@@ -32,7 +32,7 @@ internal static class SesSignature
         return Signed(new(header, new DerIA5String(mark.SealId), property, picture), key, ct);
     }
 
-    /// <summary>One use of the seal, in the seal's own version, on the description that lies at this path of the OFD.</summary>
+    /// <summary>Signs one use of the seal, in the seal's own version, over the description at this path of the OFD.</summary>
     public static async Task<Outcome<byte[]>> Make(byte[] sealFile, byte[] description, string path, ISigningKey key, DateTimeOffset at, CancellationToken ct)
     {
         var (seal, digest) = (Asn1Sequence.GetInstance(sealFile), new DerBitString(KeyAlgorithms.Sm3(description)));

@@ -31,7 +31,7 @@ public enum SignatureVerdict
     Unreadable,
 }
 
-/// <summary>The verdict with its explanation in Chinese. Signer and time are given only where the signature itself is right.</summary>
+/// <summary>The verdict with its explanation in Chinese. Signer and time are given only if the signature itself is valid.</summary>
 public sealed record SignatureCheck(SignatureVerdict Verdict, string Message, CertificateView? Signer = null, DateTimeOffset? SignedAt = null)
 {
     internal static readonly SignatureCheck Changed = new(
@@ -51,7 +51,7 @@ public sealed record SignatureCheck(SignatureVerdict Verdict, string Message, Ce
         "这不是 PDF 或者 OFD 文件，或者文件已经损坏。请选择收到的原文件；压缩包请先解压。"
     );
 
-    /// <summary>The verdict on a file whose signature is right.</summary>
+    /// <summary>The verdict on a file whose signature is valid.</summary>
     internal static SignatureCheck OfSigned(SignerCertificate signer, DateTimeOffset at, bool appended)
     {
         var (verdict, message) =
@@ -62,7 +62,7 @@ public sealed record SignatureCheck(SignatureVerdict Verdict, string Message, Ce
     }
 }
 
-/// <summary>Checks a PDF or OFD against the certificate that it carries. Whose certificate that is, <see cref="SigningKeys.Check"/> decides.</summary>
+/// <summary>Checks a PDF or OFD against the certificate that it carries. <see cref="SigningKeys.Check"/> decides whose certificate that is.</summary>
 public static class SignedFile
 {
     /// <summary>Never throws. Pages, fonts and pictures are not parsed, so the work grows only with the size of the file.</summary>

@@ -4,11 +4,11 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Documents.Signing.Keys;
 
-/// <summary>Makes a key in the program's key store, or takes one in that a certification authority made.</summary>
+/// <summary>Generates a key in the program's key store, or imports one that a certification authority made.</summary>
 internal static class AddSigningKey
 {
     /// <param name="Name">Also the name in the certificate request.</param>
-    /// <param name="Trial">It gets a self-signed certificate at once.</param>
+    /// <param name="Trial">The key gets a self-signed certificate at once.</param>
     internal sealed record ToMake([FormField("名称", MaxLength = 50)] string Name, KeyAlgorithm Algorithm, bool Trial);
 
     internal sealed record ToImport([FormField("名称", MaxLength = 50)] string Name, IReadOnlyList<byte[]> Files, string? Password = null);

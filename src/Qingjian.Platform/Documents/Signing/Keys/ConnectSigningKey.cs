@@ -7,10 +7,10 @@ namespace Qingjian.Platform.Documents.Signing.Keys;
 /// <summary>Connects a key on a device or at a seal service. It is saved only after it has made a signature that fits its certificate.</summary>
 internal static class ConnectSigningKey
 {
-    /// <param name="Secret">The PIN or the access token. It is always entered anew, so a stored one is never sent to another place.</param>
+    /// <param name="Secret">The PIN or the access token. It must always be entered again, so a stored one is never sent to another place.</param>
     /// <param name="Device">A name from the server's configuration.</param>
-    /// <param name="Files">Certificates; those on a device are found without.</param>
-    /// <param name="Version">Of the key that is connected anew.</param>
+    /// <param name="Files">Certificate files. Certificates on a device are found without them.</param>
+    /// <param name="Version">The version of the key that is reconnected.</param>
     internal sealed record Request(
         [FormField("名称", MaxLength = 50)] string Name,
         SigningKeyKind Kind,

@@ -5,7 +5,7 @@ using ISession = Net.Pkcs11Interop.HighLevelAPI.ISession;
 
 namespace Qingjian.Platform.Documents.Signing.Keys;
 
-/// <summary>How to log in to a token. It is no record, so that nothing prints the PIN.</summary>
+/// <summary>How to log in to a token. This is a class rather than a record, so that nothing prints the PIN.</summary>
 /// <param name="token">Label of the token; empty for the only one.</param>
 /// <param name="storedAs">Names the stored PIN; null for one that a person has just typed.</param>
 internal sealed class DeviceLogin(string token, string pin, string? storedAs)
@@ -71,7 +71,7 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
         {
             if (login.StoredAs is { } stored && refusedPins.Contains(stored))
                 return PinRefused;
-            // Many modules notice a device that was plugged in again only when they are loaded anew.
+            // Many modules notice a device that was plugged in again only when they are reloaded.
             for (var fresh = library is null; ; fresh = true)
             {
                 var outcome = Attempt(login, work);
@@ -126,7 +126,7 @@ internal sealed class DeviceDriver(string path, TimeSpan timeout) : IDisposable
 
     private static string? LogIn(ISession session, ISlot slot, ITokenFlags flags, DeviceLogin login)
     {
-        // The last try is left to a person.
+        // The final PIN attempt is left to a person.
         if (flags.UserPinLocked || (flags.UserPinFinalTry && login.StoredAs is not null))
             return "签名设备已被锁定。请联系发放设备的机构解锁。";
         try

@@ -40,7 +40,7 @@ internal sealed class KeySigners(SecretBox box, SigningDevices devices, SealServ
         };
     }
 
-    // The note stops the other processes too, and outlasts a restart.
+    // Storing the refusal stops the other processes too, and survives a restart.
     private async Task NoteRefusedPin(SigningKeyRow used)
     {
         await using var scope = scopes.AsSystem();

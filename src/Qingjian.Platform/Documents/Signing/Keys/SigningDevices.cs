@@ -26,7 +26,7 @@ internal sealed class SigningDevices(IOptions<SigningOptions> options) : IDispos
 
     public List<string> Names => [.. options.Value.Devices.Keys.Order()];
 
-    /// <summary>The labels of token and key, which may be left empty where there is only one, and the certificates on the token.</summary>
+    /// <summary>Reads the labels of token and key, and the certificates on the token. Either label may be left empty if there is only one.</summary>
     public Task<Outcome<Contents>> Read(string device, DeviceLogin login, string keyName, CancellationToken ct)
     {
         return Use(device, login, Work, ct);

@@ -3,7 +3,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Documents.Signing.Keys;
 
-/// <summary>Where a private key lies.</summary>
+/// <summary>Where a private key is stored.</summary>
 public enum SigningKeyKind
 {
     [Label("本系统保管")]
@@ -61,7 +61,7 @@ internal sealed class SigningKeyRow : IVersioned, IDivisionScoped
 
     public SignerCertificate? Certificate() => Chain is null ? null : SignerCertificate.FromText(Chain);
 
-    /// <summary>Takes the certificate, unless it is not valid yet and the present one still serves.</summary>
+    /// <summary>Sets the certificate, unless it is not valid yet and the current one still is.</summary>
     public Refusal? Take(SignerCertificate certificate, DateTimeOffset now)
     {
         if (certificate.FaultAt(now) is { } early && Certificate() is { } present && present.FaultAt(now) is null)

@@ -4,7 +4,7 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Documents.Signing.Keys;
 
-/// <summary>The signing keys of the installation. Whoever opens one has decided that it may be used.</summary>
+/// <summary>The signing keys of the installation. The caller that opens a key is responsible for checking that it may be used.</summary>
 public sealed class SigningKeys
 {
     private readonly PlatformDb db;

@@ -9,8 +9,8 @@ using Qingjian.Platform.Operations.Secrets;
 
 namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
-/// <summary>Holds the whole house against its signed log: the log itself, the stored files, and every row that keeps what was entered. It changes nothing,
-/// and the house may be running.</summary>
+/// <summary>Verifies the whole installation against its signed log: the log itself, the stored files, and every row that stores what was entered. It changes
+/// nothing, and the installation may be running.</summary>
 public sealed class CheckIntegrity
 {
     private static readonly string[] Trees = ["sha256", "sm3"];
@@ -38,7 +38,7 @@ public sealed class CheckIntegrity
         }
     }
 
-    /// <summary>Log and stored files of a cluster's house, without its rows, which may be those of an earlier version.</summary>
+    /// <summary>Checks the log and stored files of a cluster, but not its rows, which may be those of an earlier version.</summary>
     public VerificationReport InDatabase(CancellationToken ct)
     {
         var copy = NewCopy();
@@ -84,7 +84,7 @@ public sealed class CheckIntegrity
         await new KeptEntries(reading.ServiceProvider.GetRequiredService<PlatformDb>(), folder, disk.Checkpoint?.Size ?? 0, keys).Check(check, ct);
         foreach (var kept in reading.ServiceProvider.GetServices<IKeptEvidence>())
             await kept.Check(check, ct);
-        // What cannot be decrypted looks changed, so the likely cause stands first.
+        // Data that cannot be decrypted look changed, so the likely cause is listed first.
         List<IntegrityFault> causes = [.. shut.Where(key => check.FaultCount > 0 || DataKeys.OpensAnywhere(key)).Select(Shut)];
         var count = causes.Count + check.FaultCount + disk.FaultCount - disk.Faults.Count;
         return new IntegrityReport(disk.Entries, disk.Files, check.Rows, count, [.. causes, .. check.Faults]) { Acknowledged = [.. check.Acknowledged] };
@@ -93,7 +93,7 @@ public sealed class CheckIntegrity
             new($"platform_data_key/{key.Number}", null, "这把数据密钥打不开，用它加密的行因此都显示为不符。请给出密钥目录（集群是主密钥）再核验");
     }
 
-    /// <summary>A fault of the offline verifier in the words of the house; files of the log are named from the data folder on.</summary>
+    /// <summary>Converts a fault of the offline verifier into this program's wording; log files are named relative to the data folder.</summary>
     public static IntegrityFault FaultOf(Fault fault)
     {
         var place =
@@ -109,7 +109,7 @@ public sealed class CheckIntegrity
         );
     }
 
-    // The house knows all of its keys, so here no line of a note may be passed over as a stranger's.
+    // The installation knows all of its keys, so here no line of a note may be skipped as somebody else's signature.
     internal static bool AllSigned(byte[] note, IReadOnlyCollection<INoteVerifier> keys) =>
         SignedNote.Open(note, keys, out var text, out var signedBy) == NoteRefusal.None
         && signedBy.Count == note.AsSpan(Encoding.UTF8.GetByteCount(text) + 1).Count((byte)'\n');
@@ -123,7 +123,7 @@ public sealed class CheckIntegrity
         if (report.FaultCount == 0 || before == Lengths())
             return report;
 
-        // The log grew while it was read, so its files may only seem to disagree: a copy of what is signed stands still.
+        // The log grew while it was read, so its files may only seem to disagree. A copy of the signed part does not change.
         var copy = NewCopy();
         try
         {
@@ -150,7 +150,7 @@ public sealed class CheckIntegrity
                 .Sum(file => file.Length)
             : 0;
 
-    // A running house has them from its signing keys; the command reads the published list.
+    // A running program derives these keys from its signing keys; the command reads the published list.
     private List<INoteVerifier> Keys()
     {
         var published = Path.Combine(evidenceLog.Folder, LogLayout.Keys);

@@ -3,8 +3,8 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
-/// <summary>Enters the rows that earlier builds stored in vouched tables, as they stand. The log then says that the table is caught up, so this happens
-/// once: a row that is slipped in later stays a fault, however often the house starts.</summary>
+/// <summary>Enters into the log the rows that earlier builds stored in tamper-evident tables, as they are. The log then says that the table is caught up, so
+/// this happens once: a row that is smuggled in later stays a fault, however often the program starts.</summary>
 internal sealed class EarlierRows(PlatformDb db, MainDatabase store, IServiceProvider scope) : IDataMigration
 {
     private const int AtOnce = 500;
@@ -17,7 +17,7 @@ internal sealed class EarlierRows(PlatformDb db, MainDatabase store, IServicePro
     public static async Task<HashSet<string>> CaughtUp(PlatformDb db, CancellationToken ct)
     {
         var texts = await db.Evidence.Where(row => row.ObjectType == Log && row.ObjectId == Rows).Select(row => row.Content).ToListAsync(ct);
-        // Read as plain words, so that a damaged record stops neither the start nor the check that names it.
+        // The records are split as plain text, so that a damaged one stops neither start-up nor the check that reports it.
         return [.. texts.SelectMany(text => text?.Split('"') ?? [])];
     }
 
@@ -42,7 +42,7 @@ internal sealed class EarlierRows(PlatformDb db, MainDatabase store, IServicePro
             .Evidence.AsNoTracking()
             .Where(entry => (entry.ObjectType == table.OwnerType || entry.ObjectType == RowRecord.ObjectType) && owners.Contains(entry.ObjectId))
             .ToListAsync(ct);
-        // A start that was cut off has entered some.
+        // An interrupted start may already have entered some rows.
         var entered = beside.Where(entry => entry.ObjectType == RowRecord.ObjectType).Select(entry => RowRecord.Read(entry.Content)?.Row).ToHashSet();
         var areas = beside.DistinctBy(entry => entry.ObjectId).ToDictionary(entry => entry.ObjectId, entry => (entry.Division, entry.EnterpriseId));
         var late = rows.Where(row => !entered.Contains(row.Record.Row)).ToList();

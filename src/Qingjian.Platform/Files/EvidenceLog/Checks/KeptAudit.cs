@@ -3,18 +3,18 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
-/// <summary>Where an audit record stands in its batch.</summary>
+/// <summary>The position of an audit record in its batch.</summary>
 internal sealed class AuditPlace
 {
     public long RowPosition { get; init; }
     public required string Batch { get; init; }
     public int Place { get; init; }
 
-    /// <summary>Hash of the record as the batch took it; null in batches of before.</summary>
+    /// <summary>Hash of the record when the batch was made; null in batches of earlier builds.</summary>
     public string? Sha256 { get; init; }
 }
 
-/// <summary>The audit records of each batch give the root that was entered.</summary>
+/// <summary>Checks that the audit records of each batch still give the root that was entered.</summary>
 internal sealed class KeptAudit(PlatformDb db) : IKeptEvidence
 {
     public async Task Check(RowCheck check, CancellationToken ct)

@@ -7,10 +7,10 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
-/// <summary>Each signed entry has its row, each row gives its entry byte for byte, each kept record has its digest, and each published checkpoint its
-/// signatures.</summary>
+/// <summary>Checks that each signed entry has its row, each row gives its entry byte for byte, each stored record matches its digest, and each published
+/// checkpoint has valid signatures.</summary>
 /// <param name="db">The rows.</param>
-/// <param name="folder">Of the log.</param>
+/// <param name="folder">The folder of the log.</param>
 /// <param name="signed">Entries under the checkpoint; later ones may not have their rows marked yet.</param>
 /// <param name="keys">All keys of the log.</param>
 internal sealed class KeptEntries(PlatformDb db, string folder, long signed, IReadOnlyCollection<INoteVerifier> keys) : IKeptEvidence
@@ -57,7 +57,7 @@ internal sealed class KeptEntries(PlatformDb db, string folder, long signed, IRe
             return Task.CompletedTask;
         }
 
-        // Null where the log has no such entry, or is damaged there: its own check says so.
+        // Null if the log has no such entry, or is damaged there. The log's own check reports that.
         byte[]? Read(long index)
         {
             try

@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
-/// <summary>The row of a stored file names the digest, size and sender with which it entered.</summary>
+/// <summary>Checks that the row of each stored file has the digest, size and uploader with which the file was entered.</summary>
 internal sealed class KeptFiles(PlatformDb db) : IKeptEvidence
 {
     public Task Check(RowCheck check, CancellationToken ct) =>

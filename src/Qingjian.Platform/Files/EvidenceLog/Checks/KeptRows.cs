@@ -2,14 +2,15 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
-/// <summary>Each column of each vouched row has the digest that was last entered for it; no such row is gone, and none came beside the gate.</summary>
+/// <summary>Checks that each column of each tamper-evident row has the digest that was last entered for it, that no such row is missing, and that none was
+/// added without <c>ModuleDb.Commit</c>.</summary>
 internal sealed class KeptRows(PlatformDb db, MainDatabase store, IServiceProvider scope) : IKeptEvidence
 {
     private sealed record Entered(string Owner, int Records, bool Removed);
 
     public async Task Check(RowCheck check, CancellationToken ct)
     {
-        // Counted before the rows are read and again after: a row that is written meanwhile is left to the next check.
+        // The entries are counted before the rows are read and again after. A row that is written meanwhile is left to the next check.
         var known = new Dictionary<string, Entered>();
         var entries = db
             .Evidence.Where(row => row.ObjectType == RowRecord.ObjectType)

@@ -6,7 +6,7 @@ using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
-/// <summary>A check of the whole house that somebody asked for.</summary>
+/// <summary>An integrity check of the whole installation that somebody requested.</summary>
 internal sealed class HouseCheck
 {
     public required string Id { get; init; }
@@ -17,12 +17,12 @@ internal sealed class HouseCheck
     public DateTimeOffset? EndedAt { get; set; }
     public IntegrityReport? Result { get; set; }
 
-    /// <summary>By the sequence of their audit records: one that a wrong clock dated ahead must not hide a later result.</summary>
+    /// <summary>Orders by the sequence of the audit records, so that a check dated ahead by a wrong clock does not hide a later result.</summary>
     public static IQueryable<HouseCheck> NewestFirst(PlatformDb db) =>
         db.Set<HouseCheck>().AsNoTracking().OrderByDescending(check => db.Audit.Where(row => row.ObjectId == check.Id).Min(row => (long?)row.Position) ?? 0);
 }
 
-/// <summary>全面核验. Its faults name objects of every area, so it is the audit administrator's.</summary>
+/// <summary>全面核验. Its faults name objects of every area, so only the audit administrator may use it.</summary>
 internal static class RequestIntegrityCheck
 {
     /// <param name="Check">Null when none was ever asked for.</param>
@@ -59,7 +59,7 @@ internal static class RequestIntegrityCheck
     }
 }
 
-/// <summary>Runs the checks that were asked for: they may take hours, and one that a restart cut off begins again.</summary>
+/// <summary>Runs the requested checks. They may take hours, and a check that a restart interrupted begins again.</summary>
 [Job("执行存证全面核验")]
 internal sealed class RunHouseChecks(PlatformDb db, CheckIntegrity installation, LocalEvidenceLog log, LiveSignals live) : IRecurringJob
 {
@@ -67,7 +67,7 @@ internal sealed class RunHouseChecks(PlatformDb db, CheckIntegrity installation,
 
     public async Task Run(CancellationToken ct)
     {
-        // Of several programs the one that has the log checks it.
+        // Of several programs, the one that holds the log checks it.
         if (log.State == LogState.Waiting || await db.Set<HouseCheck>().Where(check => check.EndedAt == null).ToListAsync(ct) is not [var first, ..] asked)
             return;
         var report = await installation.Run(ct);

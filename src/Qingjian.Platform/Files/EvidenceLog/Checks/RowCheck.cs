@@ -5,14 +5,15 @@ using Qingjian.Platform.Core.Storage;
 
 namespace Qingjian.Platform.Files.EvidenceLog.Checks;
 
-/// <summary>Rows of a module that keep what was entered into the log. Registered as a scoped service; asked as the system.</summary>
+/// <summary>Checks the rows of a module that store what was entered into the log. Registered as a scoped service and called as the system user.</summary>
 public interface IKeptEvidence
 {
-    /// <summary>Holds each such row against the log, and tells <paramref name="check"/> what differs.</summary>
+    /// <summary>Compares each such row with the log, and reports the differences to <paramref name="check"/>.</summary>
     Task Check(RowCheck check, CancellationToken ct);
 }
 
-/// <summary>Gathers what a check of the house finds. It asks the log's rows on a connection of its own, so a module may read on meanwhile.</summary>
+/// <summary>Collects the findings of an integrity check. It queries the log's rows on a connection of its own, so a module may continue reading
+/// meanwhile.</summary>
 public sealed class RowCheck
 {
     private readonly PlatformDb db;
@@ -20,7 +21,8 @@ public sealed class RowCheck
 
     internal RowCheck(PlatformDb db) => this.db = db;
 
-    /// <summary>Damage that the administrator has acknowledged. It is named, and does not fail the check: else no backup would pass its drill again.</summary>
+    /// <summary>Damage that the administrator has acknowledged. It is listed but does not fail the check, or no backup would ever pass its drill
+    /// again.</summary>
     public ICollection<IntegrityFault> Acknowledged { get; } = [];
 
     internal long Rows { get; set; }
@@ -34,7 +36,7 @@ public sealed class RowCheck
             faults.Add(fault);
     }
 
-    /// <summary>Looks at each row without holding all in memory. A value that cannot be read any more is a fault, and ends the walk.</summary>
+    /// <summary>Checks each row without loading all into memory. A value that can no longer be read is a fault, and ends the scan.</summary>
     /// <param name="table">Name of the table, for the place of a fault.</param>
     /// <param name="rows">The rows, ordered by their key.</param>
     /// <param name="key">Key of a row.</param>
@@ -58,7 +60,7 @@ public sealed class RowCheck
         }
     }
 
-    /// <summary>Whether reading a row failed for what stands in it.</summary>
+    /// <summary>Whether reading a row failed because of its content.</summary>
     public static bool IsDamage(Exception fault) =>
         fault
             is JsonException
@@ -69,8 +71,8 @@ public sealed class RowCheck
                 or OverflowException
                 or CryptographicException;
 
-    /// <summary>A content must have the digest that its row names.</summary>
-    /// <returns>True when it has.</returns>
+    /// <summary>Checks that a content has the digest that its row names.</summary>
+    /// <returns>True when the digest matches.</returns>
     public bool Digest(string place, string subject, string what, ReadOnlySpan<byte> content, string? sha256)
     {
         var found = SaltedDigest.Of(content).ToHex();
@@ -79,8 +81,8 @@ public sealed class RowCheck
         return found == sha256;
     }
 
-    /// <summary>A digest must have entered the log.</summary>
-    /// <param name="place">Of the row.</param>
+    /// <summary>Checks that a digest was entered into the log.</summary>
+    /// <param name="place">The place of the row.</param>
     /// <param name="subject">Object of the row.</param>
     /// <param name="what">The content, in Chinese.</param>
     /// <param name="sha256">Its plain digest.</param>
@@ -92,7 +94,8 @@ public sealed class RowCheck
             Add(new IntegrityFault(place, subject, $"{what}的摘要不在存证日志里", null, sha256));
     }
 
-    /// <summary>Where a record that is written today differs from the one that was entered. Fields that the record had not yet are passed over.</summary>
+    /// <summary>Finds where the current form of a record differs from the one that was entered. Fields that the entered record did not yet have are
+    /// skipped.</summary>
     /// <returns>Paths such as <c>record.photos.2.proves</c>.</returns>
     public static IEnumerable<string> Differences(JsonNode? entered, JsonNode? today, string path = "") =>
         (entered, today) switch
@@ -103,7 +106,7 @@ public sealed class RowCheck
             _ => JsonNode.DeepEquals(entered, today) || SameInstant(entered, today) ? [] : [path.TrimStart('.')],
         };
 
-    // Rows keep milliseconds.
+    // Rows store only milliseconds.
     private static bool SameInstant(JsonNode? one, JsonNode? other) =>
         one is JsonValue a
         && other is JsonValue b

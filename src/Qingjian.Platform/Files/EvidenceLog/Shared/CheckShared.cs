@@ -9,12 +9,12 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Files.EvidenceLog.Shared;
 
-/// <summary><see cref="DataVerification"/> for a cluster. The log is written out as the files of a house that is served alone, so the same verifier reads
-/// both; stored files are read where they lie.</summary>
+/// <summary><see cref="DataVerification"/> for a cluster. The log is written out as the files of a standalone installation, so the same verifier reads both;
+/// stored files are read in place.</summary>
 internal sealed class CheckShared(MainDatabase database, SharedContents contents)
 {
     /// <param name="folder">Gets the copy of the log.</param>
-    /// <param name="keys">To trust.</param>
+    /// <param name="keys">The keys to trust.</param>
     /// <param name="second">File of a checkpoint that the log must extend, if it is there.</param>
     /// <param name="ct">Cancels.</param>
     public VerificationReport Run(string folder, IReadOnlyCollection<INoteVerifier> keys, string second, CancellationToken ct)
@@ -36,7 +36,7 @@ internal sealed class CheckShared(MainDatabase database, SharedContents contents
         return report;
     }
 
-    // Null where a piece is gone.
+    // Null if a piece of the content is missing.
     private string? DigestOf(string sha256)
     {
         try
@@ -50,7 +50,7 @@ internal sealed class CheckShared(MainDatabase database, SharedContents contents
         }
     }
 
-    // What is signed, as it is at one moment.
+    // Writes the signed part of the log from one snapshot of the database.
     private void WriteOut(string folder)
     {
         using var session = database.Postgres.OpenConnection();

@@ -8,8 +8,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Files.EvidenceLog.Shared;
 
-/// <summary>The log of a cluster: entries, tiles and checkpoints in the database. Each write is one transaction under one lock and goes on from what it
-/// finds there, so not even two programs that both take themselves for the sequencer can fork it.</summary>
+/// <summary>The log of a cluster: entries, tiles and checkpoints in the database. Each write is one transaction under one lock and continues from what it finds
+/// there, so even two programs that both believe they are the sequencer cannot fork it.</summary>
 internal sealed class SharedLog(MainDatabase database, SharedKeys keys, MasterKey master, IOptions<LogOptions> options, TimeProvider clock)
 {
     private const long WriterLock = 0x716A_6C6F_6773; // "qjlogs"
@@ -21,7 +21,7 @@ internal sealed class SharedLog(MainDatabase database, SharedKeys keys, MasterKe
     /// <summary>Whether this program is the sequencer now.</summary>
     public bool IsWritten { get; set; }
 
-    /// <summary>The public keys, one a line. A command that was given no master key has to believe the published ones.</summary>
+    /// <summary>The public keys, one per line. A command that was given no master key has to trust the published ones.</summary>
     public string Keys => master.IsSet ? string.Concat(TreesOf(Read()).Select(KeysOf)) : Read().Keys;
 
     public SharedView Read() => new(database.Postgres.Sql);
@@ -29,8 +29,8 @@ internal sealed class SharedLog(MainDatabase database, SharedKeys keys, MasterKe
     /// <summary>Makes the next signing key; it signs the next checkpoint beside the old one.</summary>
     public NoteKey NextKey() => new LogKeys(new SharedShelf(keys)).Next(options.Value.Origin, clock.GetUtcNow());
 
-    /// <summary>Enters waiting rows in their order and marks them; nothing, where another program was quicker with one of them.</summary>
-    /// <exception cref="EvidenceLogBrokenException">Entries are gone whose rows have their places.</exception>
+    /// <summary>Enters waiting rows in their order and marks them. Does nothing if another program has already entered one of them.</summary>
+    /// <exception cref="EvidenceLogBrokenException">Entries are missing although their rows have a log index.</exception>
     public async Task Append(IReadOnlyList<EvidenceRow> rows, CancellationToken ct)
     {
         var (positions, entries) = (rows.Select(static row => row.Position).ToArray(), rows.Select(static row => LogEntries.Of(row).ToBytes()).ToArray());
@@ -49,8 +49,8 @@ internal sealed class SharedLog(MainDatabase database, SharedKeys keys, MasterKe
         await transaction.CommitAsync(ct);
     }
 
-    /// <summary>Signs the log as it is, going on from the root that was last signed.</summary>
-    /// <exception cref="EvidenceLogBrokenException">It is no extension of that.</exception>
+    /// <summary>Signs the log as it is, continuing from the root that was last signed.</summary>
+    /// <exception cref="EvidenceLogBrokenException">The log does not extend the root that was last signed.</exception>
     public async Task Sign(CancellationToken ct)
     {
         AwaitStandby();
@@ -71,13 +71,13 @@ internal sealed class SharedLog(MainDatabase database, SharedKeys keys, MasterKe
         Witness();
     }
 
-    /// <summary>Keeps the newest checkpoints in this program's second place, once they are shown to extend those that lie there.</summary>
-    /// <exception cref="EvidenceLogBrokenException">They do not: the database was rolled back or exchanged.</exception>
+    /// <summary>Stores the newest checkpoints in this program's second place, once they are proved to extend those stored there.</summary>
+    /// <exception cref="EvidenceLogBrokenException">They do not extend the stored ones: the database was rolled back or exchanged.</exception>
     public void Witness()
     {
         lock (_second)
         {
-            // Before the log: two workers of one machine may have the same second place.
+            // The second place is read before the log, because two workers of one machine may share it.
             var kept = new[] { Sha256TreeHash.Instance.Name, Sm3TreeHash.Instance.Name }.ToDictionary(hash => hash, ReadSecond);
             var log = Read();
             if (log.Trees.Any() && log.Trees.All(tree => kept[tree].AsSpan().SequenceEqual(log.Note(tree))))
@@ -92,7 +92,7 @@ internal sealed class SharedLog(MainDatabase database, SharedKeys keys, MasterKe
         }
     }
 
-    /// <summary>Takes over the signed log of a house that was served alone, with its checkpoints; its keys are here already.</summary>
+    /// <summary>Imports the signed log of a standalone installation, with its checkpoints; its keys are here already.</summary>
     public async Task Import(TransparencyLog own, CancellationToken ct)
     {
         await using var session = await database.Postgres.OpenConnectionAsync(ct);
@@ -110,12 +110,13 @@ internal sealed class SharedLog(MainDatabase database, SharedKeys keys, MasterKe
         await transaction.CommitAsync(ct);
     }
 
-    // A primary that is cut off shows rows that no standby has and a promotion takes back. This commit ends only when one has all before it.
+    // A primary that is cut off shows rows that no standby has and that a promotion would discard. This commit ends only when a standby has everything before
+    // it.
     private void AwaitStandby() => database.Postgres.Sql("SELECT pg_logical_emit_message(true, 'qingjian', '')::text").Value();
 
     private string SecondPlace => options.Value.SecondPlaceOf(database);
 
-    // A tree that was begun is carried on, whatever the settings of this program say.
+    // A tree that was begun is continued, whatever the settings of this program say.
     private IReadOnlyList<LogTree> TreesOf(SharedView log) =>
         new LogKeys(new SharedShelf(keys)).Trees(options.Value.Origin, options.Value.Sm3 || log.Trees.Contains(Sm3TreeHash.Instance.Name), clock.GetUtcNow());
 
@@ -124,7 +125,7 @@ internal sealed class SharedLog(MainDatabase database, SharedKeys keys, MasterKe
     private byte[]? ReadSecond(string hash) =>
         Path.Combine(SecondPlace, LogLayout.Checkpoint(hash)) is var path && File.Exists(path) ? File.ReadAllBytes(path) : null;
 
-    // The newest checkpoint of a tree, if our keys signed it and it extends the one that was kept; null before the first.
+    // The newest checkpoint of a tree, if our keys signed it and it extends the one in the second place; null before the first.
     private Checkpoint? Vouched(SharedView log, LogTree tree, byte[]? second)
     {
         var (head, kept) = (Open(log.Note(tree.Hash.Name), tree, "The database"), Open(second, tree, SecondPlace));

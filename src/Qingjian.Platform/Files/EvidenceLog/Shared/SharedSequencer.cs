@@ -10,8 +10,8 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Files.EvidenceLog.Shared;
 
-/// <summary>The <see cref="Sequencer"/> of a cluster. The worker that holds the lease enters and signs; every worker keeps the newest checkpoint in its
-/// own second place; a program that needs an entry signed asks, and waits.</summary>
+/// <summary>The <see cref="Sequencer"/> of a cluster. The worker that holds the lease enters and signs. Every worker stores the newest checkpoint in its own
+/// second place. A program that needs an entry signed requests it and waits.</summary>
 internal sealed class SharedSequencer(
     SharedLog shared,
     MainDatabase database,
@@ -34,7 +34,7 @@ internal sealed class SharedSequencer(
     private int _wanted;
     private long? _keptHour;
 
-    /// <summary>Waits until what waits now has entered, or no worker seems to be there.</summary>
+    /// <summary>Waits until the rows that are waiting now have entered the log, or no worker seems to be there.</summary>
     public async Task CatchUp(CancellationToken ct)
     {
         const string waiting = "SELECT max(position) FROM platform_evidence WHERE log_index IS NULL AND position <= $1";
@@ -125,7 +125,8 @@ internal sealed class SharedSequencer(
             await database.Committed.Evidence.Wait(LookAgain, ct);
     }
 
-    // Never the answer yet. News does not come back to its teller, who may be the sequencer himself.
+    // Always returns false, so that the caller keeps waiting. A notification does not reach its sender, which may itself be the sequencer, so the local flag is
+    // set too.
     private bool Ask()
     {
         news.Notify(SignNow);

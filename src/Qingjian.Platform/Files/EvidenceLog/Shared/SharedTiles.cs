@@ -5,7 +5,7 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Files.EvidenceLog.Shared;
 
-/// <summary>The stored hashes of one tree in the database, a row for each tile of <see cref="TileFiles"/>. It keeps what it read, so it serves one question
+/// <summary>The stored hashes of one tree in the database, a row for each tile of <see cref="TileFiles"/>. It caches what it read, so it serves only one query
 /// or one transaction.</summary>
 internal sealed class SharedTiles(Func<string, object[], NpgsqlCommand> sql, ITreeHash hash) : ITreeNodes
 {
@@ -15,7 +15,7 @@ internal sealed class SharedTiles(Func<string, object[], NpgsqlCommand> sql, ITr
 
     public ITreeHash Hash => hash;
 
-    /// <exception cref="EvidenceLogBrokenException">The tiles do not reach so far.</exception>
+    /// <exception cref="EvidenceLogBrokenException">The tiles do not cover this node.</exception>
     public TreeDigest Node(int level, long index)
     {
         var (stored, below) = Math.DivRem(level, TileFiles.Span);
@@ -23,7 +23,7 @@ internal sealed class SharedTiles(Func<string, object[], NpgsqlCommand> sql, ITr
         return Root(Hashes((stored, place), (int)first + (1 << below))[((int)first * TreeDigest.Length)..]);
     }
 
-    /// <summary>Takes a completed subtree, as <see cref="CompactRange"/> tells it.</summary>
+    /// <summary>Adds a completed subtree, as <see cref="CompactRange"/> reports it.</summary>
     public void Take(int level, long index, TreeDigest node)
     {
         if (level % TileFiles.Span != 0)
@@ -45,7 +45,7 @@ internal sealed class SharedTiles(Func<string, object[], NpgsqlCommand> sql, ITr
         _read.Clear();
     }
 
-    // The first so many of a tile.
+    // The given number of hashes from the start of a tile.
     private ReadOnlySpan<byte> Hashes((int Level, long Place) tile, int count)
     {
         if (!_read.TryGetValue(tile, out var bytes))

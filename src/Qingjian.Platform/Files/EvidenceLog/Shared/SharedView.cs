@@ -7,7 +7,7 @@ using Qingjian.Platform.Operations.Cluster;
 
 namespace Qingjian.Platform.Files.EvidenceLog.Shared;
 
-/// <summary>The log of a cluster as it stood when this was made.</summary>
+/// <summary>A snapshot of a cluster's log at the moment this object was created.</summary>
 internal sealed class SharedView : ISignedLog
 {
     private readonly Func<string, object[], NpgsqlCommand> _sql;
@@ -26,7 +26,7 @@ internal sealed class SharedView : ISignedLog
                 row.GetString(2),
                 DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(3))
             ));
-        // After the heads: whatever they cover was there before them.
+        // The size is read after the checkpoints, so that it includes every entry that they cover.
         Size = (long)sql("SELECT coalesce(max(place) + 1, 0) FROM platform_log_entry", []).Value()!;
     }
 
@@ -39,7 +39,7 @@ internal sealed class SharedView : ISignedLog
     /// <summary>The public keys as the last signer published them.</summary>
     public string Keys => string.Concat(_trees.Select(static tree => tree.Keys));
 
-    /// <summary>The newest checkpoint of a tree as it lies there; null before the first.</summary>
+    /// <summary>The newest checkpoint of a tree as it is stored; null before the first.</summary>
     public byte[]? Note(string? hash) => Find(hash)?.Note;
 
     public SignedCheckpoint? Head(string? hash = null) =>
@@ -51,7 +51,7 @@ internal sealed class SharedView : ISignedLog
         _sql("SELECT entry FROM platform_log_entry WHERE place = $1", [index]).Value() as byte[]
         ?? throw new EvidenceLogBrokenException($"Entry {index} of the log is missing.");
 
-    /// <summary>Some thousand entries from one on, up to a size.</summary>
+    /// <summary>Up to a few thousand entries, from one index up to a size.</summary>
     public List<(long Place, byte[] Bytes)> Entries(long from, long until) =>
         _sql("SELECT place, entry FROM platform_log_entry WHERE place >= $1 AND place < $2 ORDER BY place LIMIT 8192", [from, until])
             .Rows(row => (row.GetInt64(0), row.GetFieldValue<byte[]>(1)));

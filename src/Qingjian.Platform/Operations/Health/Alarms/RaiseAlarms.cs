@@ -6,8 +6,8 @@ using Qingjian.Platform.Operations.Schedule;
 
 namespace Qingjian.Platform.Operations.Health.Alarms;
 
-/// <summary>Makes the alarms agree with the reports of all programs. Any program does it, since any other may be what is missing; all read the same
-/// reports, and one at a time.</summary>
+/// <summary>Reconciles the alarms with the reports of all programs. Every program runs this job, since any other may be the one that is down; all read the same
+/// reports, one at a time.</summary>
 [Job("发出和解除系统告警", InEach = Node.AnyRole)]
 internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow, TellAlarm tell, Leases leases, Node node, SendMessages messages) : IRecurringJob
 {
@@ -25,7 +25,7 @@ internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow,
     private async Task Agree(CancellationToken ct)
     {
         var reports = await ProcessHealth.Stored(db, ct);
-        // After a long stop nothing is known until the first beat.
+        // After a long stop nothing is known until the first heartbeat.
         if (reports.TrueForAll(report => report.IsSilent(db.Now)))
             return;
         var troubles = Trouble.In(reports, db.Now);
@@ -48,7 +48,7 @@ internal sealed class RaiseAlarms(PlatformDb db, Workflow<SystemAlarm> workflow,
         }
     }
 
-    // That the last worker is gone must be told by somebody else. Web programs reach the channels: they test them.
+    // When the last worker is down, another program must send that alarm. Web programs can reach the channels, since they test them.
     private async Task SendForWorkers(CancellationToken ct)
     {
         var now = db.Now;

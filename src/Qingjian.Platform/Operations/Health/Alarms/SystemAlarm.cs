@@ -16,19 +16,20 @@ internal enum SystemAlarmState
     Over,
 }
 
-/// <summary>系统告警: a part of the installation is faulty, from when it began until it is well again. A part has one at a time, whoever sees it.</summary>
+/// <summary>系统告警: a fault in a part of the installation, from its beginning until the part is healthy again. A part has one alarm at a time, whichever programs
+/// see the fault.</summary>
 internal sealed class SystemAlarm : IStateful<SystemAlarmState>, IInstallationWide
 {
     public required string Id { get; init; }
 
-    /// <summary>Name of its <see cref="HealthPart"/>; the next four are that part's when the alarm began or last grew.</summary>
+    /// <summary>Name of its <see cref="HealthPart"/>. The next four properties are copied from that part when the alarm begins or widens.</summary>
     public required string Part { get; init; }
     public string Figure { get; set; } = "";
     public string Detail { get; set; } = "";
     public string Advice { get; set; } = "";
     public string? Path { get; set; }
 
-    /// <summary>Names of all programs whose own part it has been; none for a part of the house.</summary>
+    /// <summary>Names of all programs in which this part has been affected; none for an installation-wide part.</summary>
     public IReadOnlyList<string> Programs { get; set; } = [];
     public bool Grave { get; set; }
     public DateTimeOffset BeganAt { get; init; }
@@ -36,7 +37,7 @@ internal sealed class SystemAlarm : IStateful<SystemAlarmState>, IInstallationWi
     public SystemAlarmState State { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Whether a trouble of its part is worse, or in more programs, than it knows.</summary>
+    /// <summary>Whether the trouble is graver, or affects more programs, than the alarm records.</summary>
     public bool IsOutgrownBy(Trouble trouble) => (trouble.Part.Grave && !Grave) || trouble.Programs.Except(Programs).Any();
 
     public void Learn(Trouble trouble)

@@ -4,7 +4,7 @@ using static Qingjian.Platform.Operations.Health.Alarms.SystemAlarmState;
 
 namespace Qingjian.Platform.Operations.Health.Alarms;
 
-/// <summary>Nobody ends an alarm: it ends when its part is well.</summary>
+/// <summary>No user ends an alarm: it ends when its part is healthy.</summary>
 internal static class SystemAlarmStateMachine
 {
     public static readonly StateMachine<SystemAlarm, SystemAlarmState> Table = new StateMachine<SystemAlarm, SystemAlarmState>("system-alarm", "系统告警")

@@ -4,7 +4,8 @@ using Qingjian.Platform.Messaging.Messages;
 
 namespace Qingjian.Platform.Operations.Health.Alarms;
 
-/// <summary>Lays the outside messages of an alarm beside its act. They take no way through facts, since the alarm may be that no facts are told.</summary>
+/// <summary>Stores the outside messages of an alarm together with its action. They do not go through events, since the alarm may be that no events are
+/// delivered.</summary>
 internal sealed class TellAlarm(PlatformDb db)
 {
     public const string Kind = MessageKind.SystemAlarm,
@@ -12,7 +13,7 @@ internal sealed class TellAlarm(PlatformDb db)
 
     public static readonly MessageKind Message = new(Kind, Word) { Only = Permission.ManageSettings, ShortNameWhenEnded = $"{Word}解除" };
 
-    /// <summary>Those who chose this kind by its name: "all kinds" means those of the bureau's work.</summary>
+    /// <summary>Lists the subscribers who chose this kind explicitly; "all kinds" covers only the bureau's work.</summary>
     public async Task<List<(MessageSubscription Who, MessageChannel Channel)>> Hearers(CancellationToken ct)
     {
         var channels = await db.Channels.AsNoTracking().Where(channel => channel.Enabled).ToListAsync(ct);
@@ -23,7 +24,7 @@ internal sealed class TellAlarm(PlatformDb db)
         ];
     }
 
-    /// <summary>Adds them to the next commit.</summary>
+    /// <summary>Adds the alarm's messages to the next commit.</summary>
     public Task Add(SystemAlarm alarm, CancellationToken ct) => Add(alarm.Part, alarm.Grave, alarm.EndedAt is not null, ct);
 
     public async Task Add(string part, bool grave, bool ended, CancellationToken ct)

@@ -8,7 +8,8 @@ internal sealed class TellClockHold(PlatformDb db, TellAlarm tell) : IClockHoldL
 {
     public async Task Changed(bool held, CancellationToken ct)
     {
-        // An alarm that was due by the wrong clock would leave when that day comes. No quiet hours and no pause last a day.
+        // An alarm scheduled by the wrong clock would be sent only when that day comes. Quiet hours and pauses never last a day, so anything later is
+        // rescheduled.
         var (now, tooLate) = (db.Now, db.Now.AddDays(1));
         await db
             .Messages.Where(message => message.Kind == TellAlarm.Kind && message.NextAt > tooLate)

@@ -1,11 +1,12 @@
 namespace Qingjian.Platform.Operations.Health.Alarms;
 
 /// <summary>One faulty part, however many programs say so.</summary>
-/// <param name="Part">The gravest that is said of it.</param>
-/// <param name="Programs">Those whose own part it is.</param>
+/// <param name="Part">The gravest report on the part.</param>
+/// <param name="Programs">The programs whose own part is faulty.</param>
 internal sealed record Trouble(HealthPart Part, IReadOnlyList<string> Programs)
 {
-    /// <summary>What a silent program last said of the house is for the others to say. Its own disk is full until it says otherwise.</summary>
+    /// <summary>What a silent program last reported about the installation is left to the other programs to report. Its own disk counts as full until it
+    /// reports otherwise.</summary>
     public static Dictionary<string, Trouble> In(IEnumerable<ProgramReport> reports, DateTimeOffset now) =>
         reports
             .SelectMany(report => report.Lasting.Where(part => !part.OfHouse || !report.IsSilent(now)), (report, part) => (report.Machine, Part: part))

@@ -2,7 +2,8 @@ using Qingjian.Platform.Core.Workflows;
 
 namespace Qingjian.Platform.Operations.Health.Alarms;
 
-/// <summary>It shows in a further program, or has become grave: it lies in the inbox again. Only the second is worth another message.</summary>
+/// <summary>The fault has appeared in another program or has become grave, so the alarm returns to the inbox. Only becoming grave sends another
+/// message.</summary>
 internal sealed class WidenAlarm(TellAlarm tell) : EntityAction<SystemAlarm, Trouble>
 {
     public override async Task<Refusal?> Execute(SystemAlarm entity, Trouble request, UnitOfWork work)

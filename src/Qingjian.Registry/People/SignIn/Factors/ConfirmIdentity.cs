@@ -4,7 +4,7 @@ using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn.Factors;
 
-/// <summary>再次验证身份: password or code once more, for the calls that <see cref="Reauthentication"/>.</summary>
+/// <summary>再次验证身份: asks for the password or a code again, for the calls marked with <see cref="Reauthentication"/>.</summary>
 internal static class ConfirmIdentity
 {
     private static readonly TimeSpan Lasts = TimeSpan.FromMinutes(5);
@@ -19,7 +19,8 @@ internal static class ConfirmIdentity
     public static Refusal Wanted() =>
         Refusal.Of("confirm-wanted", "这一步须再次验证身份，请输入口令或动态码后再办理。").WithStatus(StatusCodes.Status428PreconditionRequired);
 
-    /// <summary>As <see cref="Reauthentication.ByPolicy"/>, for an endpoint of which only some calls give rights; null when nothing is owed.</summary>
+    /// <summary>Applies <see cref="Reauthentication.ByPolicy"/> inside an endpoint of which only some calls grant rights; null when no confirmation is
+    /// needed.</summary>
     public static async Task<Refusal?> Owed(Sessions sessions, Policies policies, DateTimeOffset now, CancellationToken ct) =>
         Reauthentication.ByPolicy.Stops(sessions.InUse, await policies.InForce(ct), now) ? Wanted() : null;
 

@@ -6,23 +6,23 @@ using QRCoder;
 
 namespace Qingjian.Registry.People.SignIn.Factors;
 
-/// <summary>动态码 of the person who is signed in. Nothing is stored before he has shown with a code that his authenticator holds the secret.</summary>
+/// <summary>动态码 of the signed-in person. Nothing is stored until a code proves that the person's authenticator has the secret.</summary>
 internal static class KeepOwnFactor
 {
     private const string Issuer = "清鉴";
 
     /// <param name="Since">Null without a second factor.</param>
-    /// <param name="Wanted">The policy asks for one in this post, from this address.</param>
+    /// <param name="Wanted">Whether the policy requires a second factor for this post from this address.</param>
     internal sealed record View(DateTimeOffset? Since, int RecoveryCodes, bool Wanted);
 
-    /// <param name="Ticket">To be sent back with the first code; it holds for this session alone.</param>
+    /// <param name="Ticket">To be sent back with the first code; valid for this session only.</param>
     /// <param name="Secret">Base32, for typing.</param>
-    /// <param name="Picture">The QR code, as a data address.</param>
+    /// <param name="Picture">The QR code, as a data URL.</param>
     internal sealed record Offer(string Ticket, string Secret, CodeHash Hash, string Picture);
 
     internal sealed record Request(string Ticket, string Code);
 
-    /// <param name="Codes">Shown this once.</param>
+    /// <param name="Codes">The recovery codes, which are shown only this once.</param>
     internal sealed record Recovery(IReadOnlyList<string> Codes);
 
     public static void Map(RouteGroupBuilder session)
@@ -50,7 +50,7 @@ internal static class KeepOwnFactor
     private static async Task<Ok<Offer>> MakeOffer(Sessions sessions, Policies policies, IDataProtectionProvider protection, CancellationToken ct)
     {
         var (account, hash) = (await sessions.Owner(ct), (await policies.InForce(ct)).CodeHash);
-        // As long as the output of the hash (RFC 6238, 5.1).
+        // The secret has the length of the hash output (RFC 6238, 5.1).
         var secret = Base32Encoding.ToString(RandomNumberGenerator.GetBytes(hash == CodeHash.Sha1 ? 20 : 32)).TrimEnd('=');
         var (issuer, name) = (Uri.EscapeDataString(Issuer), Uri.EscapeDataString(account.UserName!));
         using var data = QRCodeGenerator.GenerateQrCode(
@@ -90,7 +90,7 @@ internal static class KeepOwnFactor
             }
         );
         account.TwoFactorEnabled = true;
-        // They were opened without it.
+        // Ends the other browser sessions, which were opened without the second factor.
         var mine = sessions.InUse.Hash;
         db.Sessions.RemoveRange(await db.Sessions.Where(s => s.AccountId == account.Id && s.Kind == Sessions.Browser && s.Hash != mine).ToListAsync(ct));
         var codes = await factors.Renew(account, ct);

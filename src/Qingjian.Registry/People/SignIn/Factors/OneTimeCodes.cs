@@ -5,7 +5,7 @@ using OtpNet;
 
 namespace Qingjian.Registry.People.SignIn.Factors;
 
-/// <summary>The hash under the HMAC of a code.</summary>
+/// <summary>The hash algorithm of the HMAC that produces a code.</summary>
 internal enum CodeHash
 {
     [Label("通用算法")]
@@ -29,7 +29,7 @@ internal static class OneTimeCodes
     public static long? StepOf(byte[] secret, CodeHash hash, string code, DateTimeOffset now) =>
         Of(secret, hash).VerifyTotp(now.UtcDateTime, code, out var step, new VerificationWindow(previous: 1, future: 1)) ? step : null;
 
-    /// <summary>A code without the blanks, hyphens and wide signs with which people type it.</summary>
+    /// <summary>Normalises a typed code by removing blanks and hyphens and converting full-width characters.</summary>
     public static string Bare(string typed) => string.Concat(UserInput.Narrow(typed).Where(char.IsAsciiLetterOrDigit)).ToUpperInvariant();
 
     private static Totp Of(byte[] secret, CodeHash hash) =>

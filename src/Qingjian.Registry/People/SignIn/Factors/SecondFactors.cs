@@ -8,32 +8,32 @@ internal sealed class SecondFactor
 {
     public required string AccountId { get; init; }
 
-    /// <summary>Base32, sealed.</summary>
+    /// <summary>The secret in Base32, encrypted.</summary>
     [Encrypted("动态码的密钥", ByBox = true)]
     public required string Secret { get; init; }
     public required CodeHash Hash { get; init; }
     public required DateTimeOffset Since { get; init; }
 
-    /// <summary>No code of this step or an earlier one is taken again.</summary>
+    /// <summary>Codes of this step or an earlier one are no longer accepted.</summary>
     public required long LastStep { get; init; }
 }
 
-/// <summary>恢复码: stands in for a code once. Only its hash is kept.</summary>
+/// <summary>恢复码: can be used once in place of a code. Only its hash is stored.</summary>
 internal sealed class RecoveryCode
 {
     public required string AccountId { get; init; }
     public required string Hash { get; init; }
 }
 
-/// <summary>Spends codes, each by one statement: of two programs that get the same code, one takes it.</summary>
+/// <summary>Consumes each code with a single SQL statement, so that only one of two programs that receive the same code accepts it.</summary>
 internal sealed class SecondFactors(SignInDb db, SecretBox box, ILogger<SecondFactors> log)
 {
     private const int Recoveries = 10;
 
-    // Without signs that look alike; sixteen of them are 80 bits.
+    // Leaves out characters that look alike; sixteen of these characters carry 80 bits.
     private const string Signs = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789";
 
-    /// <returns>What it was, in words; null for a code that is wrong or spent.</returns>
+    /// <returns>The Chinese name of the kind of code used; null for a code that is wrong or already used.</returns>
     public async Task<string?> Spend(Account account, string typed)
     {
         var code = OneTimeCodes.Bare(typed);

@@ -4,11 +4,9 @@ using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn.Guessing;
 
-/// <summary>
-/// Weighs passwords and codes, so few that they cannot be guessed, and yet so that those who guess do not shut the owner out: he gets in from where he has
-/// signed in before, and from anywhere with his code. Names that nobody bears are counted like the others. Nothing here can be cancelled, since whoever
-/// hangs up must be counted too.
-/// </summary>
+/// <summary>Verifies passwords and codes, and limits the attempts so that guessing fails but does not lock the owner out: the owner can sign in from an address
+/// used before, and from anywhere with a code. Unknown user names are counted like real ones. Nothing here can be cancelled, because a client that disconnects
+/// must be counted too.</summary>
 internal sealed class CredentialChecker(
     SignInDb db,
     UserManager<Account> users,
@@ -23,7 +21,7 @@ internal sealed class CredentialChecker(
 
     private static readonly TallyKind[] Locking = [TallyKind.Pair, TallyKind.Account, TallyKind.Code, TallyKind.Again];
 
-    /// <param name="By">How he proved himself, for the trail.</param>
+    /// <param name="By">How the user authenticated, for the audit log.</param>
     internal sealed record Admitted(Account Account, IReadOnlyList<Post> Posts, string By);
 
     public static Refusal CodeWanted { get; } = Refusal.Of("code-wanted", "请输入验证器上的六位动态码；手机不在身边的，可以输入一个恢复码。");
@@ -37,7 +35,7 @@ internal sealed class CredentialChecker(
 
     private string Source => Tallies.SourceOf(db.Caller.Address);
 
-    /// <summary>429 for an address that has failed too often, unless this name is known there; null for all others.</summary>
+    /// <summary>Returns 429 for an address that has failed too often, unless this user name has signed in from it before; otherwise null.</summary>
     public async Task<Refusal?> TurnAway(string name, HttpContext http)
     {
         var policy = await policies.InForce(CancellationToken.None);
@@ -47,7 +45,7 @@ internal sealed class CredentialChecker(
         return Later.Answer(http, failed.Until - db.Now, Refusal.Of("too-many-sign-ins", "这个网络地址登录失败的次数太多，请十分钟后再试。"));
     }
 
-    /// <summary>Lets somebody in by name and password, and by his code if he has a second factor.</summary>
+    /// <summary>Authenticates a user by name and password, and by a code if the account has a second factor.</summary>
     public async Task<Outcome<Admitted>> Admit(string name, string password, string? code)
     {
         var policy = await policies.InForce(CancellationToken.None);
@@ -57,11 +55,11 @@ internal sealed class CredentialChecker(
         var fromHere = await tallies.Try(pair, policy.Tries, pause, LongestLock);
         var fromAll = fromHere == 0 ? 0 : await tallies.Try(all, policy.TriesOfAccount, pause, pause);
         var open = fromAll > 0 || (fromHere > 0 && await IsKnown(name));
-        // A try that is not weighed is not held against the place, which may be the owner's.
+        // An attempt that is not verified is not counted against the address, which may be the owner's.
         if (fromHere > 0 && !open)
             await tallies.GiveBack(pair);
 
-        // Behind a lock password and code are weighed together, and the answer does not tell which was wrong.
+        // While the account is locked, password and code are verified together, and the response does not say which was wrong.
         var weighed = open || (account is { TwoFactorEnabled: true } && code is not null);
         var right = await IsRight(weighed ? account : null, password);
         var posts = right ? await db.PostsOf(account!, CancellationToken.None) : [];
@@ -91,8 +89,8 @@ internal sealed class CredentialChecker(
         return new Admitted(account, posts, by.Length == 0 ? "" : $"口令和{by}");
     }
 
-    /// <summary>The second step of somebody who has passed the first.</summary>
-    /// <returns>What he gave, in words; empty for an account without a second factor.</returns>
+    /// <summary>Verifies the second factor of a user who has passed the first step.</summary>
+    /// <returns>The Chinese name of the kind of code given; empty for an account without a second factor.</returns>
     public async Task<Outcome<string>> ByCode(Account account, string? code)
     {
         if (!account.TwoFactorEnabled)
@@ -114,7 +112,7 @@ internal sealed class CredentialChecker(
         return CodeWrong;
     }
 
-    /// <summary>Whether somebody who is signed in knows the password; null when he has tried too often.</summary>
+    /// <summary>Whether a signed-in user has entered the correct password; null after too many attempts.</summary>
     public async Task<bool?> Knows(Account account, string password)
     {
         var (policy, key) = (await policies.InForce(CancellationToken.None), new TallyKey(TallyKind.Again, Tallies.SubjectOf(account.UserName!)));
@@ -129,7 +127,7 @@ internal sealed class CredentialChecker(
         return right;
     }
 
-    /// <summary>Which of these names, as they are counted, stand behind a lock somewhere.</summary>
+    /// <summary>Which of these normalised user names are locked by any counter.</summary>
     public async Task<List<string>> Locked(List<string> subjects, CancellationToken ct)
     {
         var policy = await policies.InForce(ct);
@@ -142,7 +140,7 @@ internal sealed class CredentialChecker(
             .ToListAsync(ct);
     }
 
-    /// <summary>Lifts the locks of an account and takes its alarm back.</summary>
+    /// <summary>Lifts the locks of an account and clears its alarm.</summary>
     public Task Unlock(Account account)
     {
         var subject = Tallies.SubjectOf(account.UserName!);
@@ -153,7 +151,7 @@ internal sealed class CredentialChecker(
     {
         if (account is { PasswordHash: not null })
             return await users.CheckPasswordAsync(account, password);
-        // The same work, so that the time tells nothing.
+        // Hashes the password anyway, so that the response time does not reveal whether the account exists.
         users.PasswordHasher.HashPassword(new Account { PersonId = "", DisplayName = "" }, password);
         return false;
     }

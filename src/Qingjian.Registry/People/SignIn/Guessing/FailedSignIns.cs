@@ -4,7 +4,7 @@ using Qingjian.Registry.People.SignIn.Policy;
 
 namespace Qingjian.Registry.People.SignIn.Guessing;
 
-/// <summary>Brings every failed sign-in into the trail without letting strangers fill the disk: the first hundred of ten minutes one by one, the rest as
+/// <summary>Records every failed sign-in in the audit log without letting strangers fill the disk: the first hundred in ten minutes one by one, the rest as
 /// sums by account (<see cref="SumFailedSignIns"/>).</summary>
 internal sealed class FailedSignIns(SignInDb db, Policies policies, Tallies tallies, AuditTrail audit, LiveSignals live)
 {
@@ -12,9 +12,9 @@ internal sealed class FailedSignIns(SignInDb db, Policies policies, Tallies tall
     public static readonly TimeSpan Window = TimeSpan.FromMinutes(10),
         AlarmLasts = TimeSpan.FromHours(24);
 
-    /// <param name="account">Null where there is none.</param>
-    /// <param name="name">What the trail calls it then.</param>
-    /// <param name="why">For the trail alone.</param>
+    /// <param name="account">Null when no account has the name.</param>
+    /// <param name="name">The name in the audit log where there is no account.</param>
+    /// <param name="why">For the audit log only.</param>
     public async Task Note(Account? account, string name, string why)
     {
         var (policy, source) = (await policies.InForce(CancellationToken.None), Tallies.SourceOf(db.Caller.Address));
@@ -26,7 +26,7 @@ internal sealed class FailedSignIns(SignInDb db, Policies policies, Tallies tall
         await Record(account, name, why);
     }
 
-    /// <summary>The same for a failure in which no secret was tried: it does not count against the address.</summary>
+    /// <summary>Records a failure without counting it against the address, for failures in which no secret was tried.</summary>
     public async Task Record(Account? account, string name, string why)
     {
         ErrorCounters.SignInFailed();
@@ -45,7 +45,7 @@ internal sealed class FailedSignIns(SignInDb db, Policies policies, Tallies tall
 
     private Task<int> Untold(Account? account) => tallies.Add(new(TallyKind.Untold, account?.Id ?? ""), DateTimeOffset.MaxValue);
 
-    /// <summary>An account has reached a limit: a record whatever else goes on, and a line in the inbox of the security administrator.</summary>
+    /// <summary>Reports that an account has reached a limit: always writes an audit record, and adds an item to the security administrator's inbox.</summary>
     public async Task Alarm(Account account, string why)
     {
         await audit.RecordRefusal(new AuditRecord("account.lock", "account", account.Id, $"锁定账号 {account.UserName}"), why, CancellationToken.None);

@@ -2,7 +2,7 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Registry.People.SignIn.Guessing;
 
-/// <summary>Lays before the security administrator the accounts and addresses that reached a limit within the last day.</summary>
+/// <summary>Shows the security administrator the accounts and addresses that reached a limit within the last day.</summary>
 internal sealed class GuessingInbox(SignInDb db, Tallies tallies) : IInboxSource
 {
     private const string Kind = "账号";

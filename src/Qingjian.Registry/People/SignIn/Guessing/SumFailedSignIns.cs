@@ -2,7 +2,7 @@ using Qingjian.Platform.Core.Audit;
 
 namespace Qingjian.Registry.People.SignIn.Guessing;
 
-/// <summary>Writes the sums of failed sign-ins that got no record of their own, and forgets counts that have lapsed.</summary>
+/// <summary>Writes audit summaries of the failed sign-ins that got no record of their own, and deletes expired counters.</summary>
 [Job("汇总登录失败的次数")]
 internal sealed class SumFailedSignIns(SignInDb db, Tallies tallies, AuditTrail audit) : IRecurringJob
 {
@@ -18,7 +18,7 @@ internal sealed class SumFailedSignIns(SignInDb db, Tallies tallies, AuditTrail 
             );
             await tallies.GiveBack(new(TallyKind.Untold, untold.Subject), untold.Count);
         }
-        // How often something was locked is remembered for a day, so that the next lock is longer.
+        // The number of past locks is kept for a day, so that the next lock is longer.
         var (now, yesterday) = (db.Now, db.Now.AddDays(-1));
         await db
             .Tallies.Where(tally =>

@@ -9,10 +9,10 @@ internal enum TallyKind
     /// <summary>Passwords tried for a name from one source.</summary>
     Pair,
 
-    /// <summary>The same from all sources.</summary>
+    /// <summary>Passwords tried for a name from all sources.</summary>
     Account,
 
-    /// <summary>Codes tried for a name by somebody who got that far.</summary>
+    /// <summary>Codes tried for a name by somebody who has passed the first step.</summary>
     Code,
 
     /// <summary>Passwords tried within a session.</summary>
@@ -24,23 +24,23 @@ internal enum TallyKind
     /// <summary>A source from which the name has signed in.</summary>
     Known,
 
-    /// <summary>Limits that were reached, as they lie before the security administrator.</summary>
+    /// <summary>Limits that were reached, shown in the security administrator's inbox.</summary>
     Alarm,
 
-    /// <summary>Refusals that got a record of their own.</summary>
+    /// <summary>Refusals that got an audit record of their own.</summary>
     Told,
 
-    /// <summary>Failures that wait for their sum in the trail.</summary>
+    /// <summary>Failures whose sum is not yet in the audit log.</summary>
     Untold,
 
-    /// <summary>An answer of the identity service that has opened its session.</summary>
+    /// <summary>An answer of the identity service that has already been used to open a session.</summary>
     Spent,
 
-    /// <summary>Calls of a key that programs have drawn for one minute or day.</summary>
+    /// <summary>Calls that programs have reserved from an API key's quota for one minute or day.</summary>
     Drawn,
 }
 
-/// <summary>A count that all programs of the house share, until it lapses.</summary>
+/// <summary>A counter that all processes of the installation share, until it expires.</summary>
 internal sealed class SignInTally
 {
     public required TallyKind Kind { get; init; }
@@ -48,30 +48,31 @@ internal sealed class SignInTally
     public required string Source { get; init; }
     public int Count { get; init; }
 
-    /// <summary>How often it was full before.</summary>
+    /// <summary>How often the counter has reached its limit before.</summary>
     public int Locks { get; init; }
     public DateTimeOffset Until { get; init; }
 }
 
 internal readonly record struct TallyKey(TallyKind Kind, string Subject, string Source = "");
 
-/// <summary>Counts in the database, each by one statement: of many who ask at once, in whatever program, only so many get a try.</summary>
+/// <summary>Counters in the database, each updated by a single statement, so that concurrent requests in any program never get more attempts than the
+/// limit.</summary>
 internal sealed class Tallies(SignInDb db)
 {
     private const int LongestName = 64;
 
-    /// <summary>A name as it is counted, whether an account bears it or not.</summary>
+    /// <summary>Normalises a user name for counting, whether or not an account has it.</summary>
     public static string SubjectOf(string name) =>
         string.Concat(name.Where(sign => !char.IsControl(sign) && !char.IsSurrogate(sign)).Take(LongestName)).ToUpperInvariant();
 
-    /// <summary>An address as it is counted: whoever has one of IPv6 has its whole /64.</summary>
+    /// <summary>Normalises an address for counting. An IPv6 address counts as its /64, because its owner has the whole range.</summary>
     public static string SourceOf(string? address) =>
         !IPAddress.TryParse(address, out var from) ? ""
         : from.IsIPv4MappedToIPv6 ? from.MapToIPv4().ToString()
         : from.AddressFamily == AddressFamily.InterNetworkV6 ? $"{new IPAddress([.. from.GetAddressBytes()[..8], .. new byte[8]])}/64"
         : from.ToString();
 
-    /// <summary>Those that have not lapsed.</summary>
+    /// <summary>The counters that have not expired.</summary>
     public IQueryable<SignInTally> Standing()
     {
         var now = db.Now;
@@ -80,8 +81,9 @@ internal sealed class Tallies(SignInDb db)
 
     public Task<SignInTally?> Read(TallyKey key) => Of(Standing(), key).SingleOrDefaultAsync();
 
-    /// <summary>Takes a try before it is made. The count lapses a pause after its last try; each time that it is full again the pause doubles.</summary>
-    /// <returns>Which try it is; 0 when none is left.</returns>
+    /// <summary>Reserves an attempt before it is made. The counter expires one pause after its last attempt; the pause doubles each time the limit is reached
+    /// again.</summary>
+    /// <returns>The number of this attempt; 0 when none is left.</returns>
     public async Task<int> Try(TallyKey key, int max, TimeSpan pause, TimeSpan longest)
     {
         var (now, min, limit) = (db.Now.ToUnixTimeMilliseconds(), (long)pause.TotalMilliseconds, (long)longest.TotalMilliseconds);
@@ -103,7 +105,7 @@ internal sealed class Tallies(SignInDb db)
         return taken.FirstOrDefault();
     }
 
-    /// <summary>Adds to a count that lapses at a fixed instant, which the first addition sets.</summary>
+    /// <summary>Adds to a counter that expires at a fixed instant, which the first addition sets.</summary>
     /// <returns>The count now.</returns>
     public async Task<int> Add(TallyKey key, DateTimeOffset until, int amount = 1)
     {

@@ -23,7 +23,7 @@ internal sealed class AdmitKey(RegistryDb db, CallerContext context, KeyQuotas q
             return ended;
         var call = $"{http.Request.Method} {(http.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText?.TrimEnd('/')}";
         var permissions = KeyRights.For(key, call, http.GetEndpoint()?.Metadata.GetMetadata<AccessRule>()?.Permission);
-        // The role of one who only looks: seals bind it as they bind officials, and no step waits for it.
+        // A key gets the read-only role: seals restrict it as they restrict officials, and no workflow step waits for it.
         context.Current = new(key.Id, key.Name, "", "接口密钥", Role.SuperiorReader, null, DivisionScope.Prefix(key.Division), null, context.Current.Address)
         {
             Granted = permissions ?? [],
@@ -57,7 +57,7 @@ internal sealed class AdmitKey(RegistryDb db, CallerContext context, KeyQuotas q
         return null;
     }
 
-    // A system that goes on calling shows in the chart of its key; the trail has the first of its refusals.
+    // Counts every refusal for the key's usage chart, but writes only the first few to the audit log.
     private async Task<Refusal> Refused(ApiKey key, string call, string why, Refusal answer)
     {
         use.Count(key, db.Now, served: false);

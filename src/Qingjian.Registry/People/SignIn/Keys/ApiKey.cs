@@ -14,7 +14,7 @@ internal enum ApiKeyState
     Revoked,
 }
 
-/// <summary>接口密钥: lets another system call in its own name, within an area. Only the SHA-256 of its secret is kept.</summary>
+/// <summary>接口密钥: lets another system call in its own name, within an area. Only the SHA-256 of its secret is stored.</summary>
 internal sealed class ApiKey : IStateful<ApiKeyState>
 {
     public const string Prefix = "qjk_";
@@ -23,23 +23,23 @@ internal sealed class ApiKey : IStateful<ApiKeyState>
     public required string Id { get; init; }
     public required string Division { get; init; }
 
-    /// <summary>Of the system that holds it.</summary>
+    /// <summary>Name of the system that uses the key.</summary>
     public required string Name { get; init; }
 
     [FormField("联系人", MaxLength = 100)]
     public required string Contact { get; init; }
     public required IReadOnlyList<Permission> Duties { get; init; }
 
-    /// <summary>With commas between them; empty for all.</summary>
+    /// <summary>The comma-separated networks from which the key may be used; empty for all.</summary>
     public string Networks { get; set; } = "";
     public int PerMinute { get; set; }
     public int PerDay { get; set; }
     public string Hash { get; set; } = "";
 
-    /// <summary>The last signs of the secret, by which people tell which one a system has; empty until it is drawn.</summary>
+    /// <summary>The last characters of the secret, by which people recognise which secret a system has; empty until it is drawn.</summary>
     public string Ending { get; set; } = "";
 
-    /// <summary>The secret before this one, which works until the other system has changed over.</summary>
+    /// <summary>Hash of the previous secret, which works until the other system has changed over.</summary>
     public string? FormerHash { get; set; }
     public DateTimeOffset? FormerUntil { get; set; }
     public DateTimeOffset IssuedAt { get; init; }
@@ -47,14 +47,14 @@ internal sealed class ApiKey : IStateful<ApiKeyState>
     public ApiKeyState State { get; set; }
     public long Version { get; set; }
 
-    /// <summary>Known only to the request that made it.</summary>
+    /// <summary>The secret in plain text, known only to the request that created it.</summary>
     [NotMapped]
     public string? Secret { get; private set; }
 
     /// <summary>Rights were granted, and the secret for them has not been drawn.</summary>
     public bool AwaitsDrawing => string.IsNullOrEmpty(Ending);
 
-    // No secret has this hash, and no other key.
+    // Sets the hash to the key's id as a placeholder, which matches no secret and no other key.
     public void AwaitDrawing() => (Hash, Ending) = (Id, "");
 
     public void MakeSecret()

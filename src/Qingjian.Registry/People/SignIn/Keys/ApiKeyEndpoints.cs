@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.People.SignIn.Keys;
 
-/// <summary>The administrators' desk of keys.</summary>
+/// <summary>The administrators' endpoints for API keys.</summary>
 internal static class ApiKeyEndpoints
 {
     private const int DaysShown = 30;
@@ -27,7 +27,7 @@ internal static class ApiKeyEndpoints
 
     internal sealed record Right(Permission Duty, string Words, bool Writes);
 
-    /// <param name="Days">The last thirty, today last.</param>
+    /// <param name="Days">The last thirty days, ending with today.</param>
     /// <param name="LastAt">Null for a key that was never used.</param>
     internal sealed record Use(IReadOnlyList<UseOfDay> Days, DateTimeOffset? LastAt);
 

@@ -5,7 +5,7 @@ internal sealed class DrawApiKey : EntityAction<ApiKey, DrawApiKey.Request>
 {
     internal sealed record Request(long Version, [FormField("交给谁", MaxLength = 100, Hint = "密钥只显示一次，请准备好再领取")] string Receiver) : IRequest;
 
-    /// <param name="Secret">Shown this once.</param>
+    /// <param name="Secret">The secret, which is shown only this once.</param>
     internal sealed record Drawn(string Id, string Secret);
 
     public override Task<Refusal?> Guard(ApiKey entity, UnitOfWork work) =>

@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.People.SignIn.Keys;
 
-/// <summary>Says on a key that its last day has passed. Its calls are refused from that moment, whenever this runs.</summary>
+/// <summary>Marks keys whose last day has passed as expired. Their calls are refused from the end of that day, whenever this job runs.</summary>
 [Job("结束到期的接口密钥")]
 internal sealed class ExpireApiKeys(RegistryDb db, Workflow<ApiKey> workflow) : IRecurringJob
 {

@@ -2,7 +2,7 @@ using Qingjian.Registry.Contract;
 
 namespace Qingjian.Registry.People.SignIn.Keys;
 
-/// <summary>签发接口密钥. Its name, duties and area never change: other rights are another key.</summary>
+/// <summary>签发接口密钥. A key's name, permissions and area never change: other rights need another key.</summary>
 internal static class IssueApiKey
 {
     /// <param name="Division">Code of its area.</param>

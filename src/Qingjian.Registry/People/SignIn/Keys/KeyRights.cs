@@ -2,8 +2,9 @@ using System.Collections.Frozen;
 
 namespace Qingjian.Registry.People.SignIn.Keys;
 
-/// <summary>What a key can be given. It reads by its duties; it writes only by the calls named here, which deliver data. Whatever inspects, reviews,
-/// approves, signs, decides or commands a logger is for persons, also where it asks for the same duty, and so is each call that is added later.</summary>
+/// <summary>The rights that a key can be given. A key reads according to its permissions; it writes only by the calls named here, which deliver data. Calls
+/// that inspect, review, approve, sign, decide or command a logger are for persons, even where they require the same permission, and so is each call that is
+/// added later.</summary>
 internal static class KeyRights
 {
     private static readonly Permission[] Reading =
@@ -46,13 +47,13 @@ internal static class KeyRights
         : Writes(permission) ? Writing.First(each => each.Duty == permission).Words
         : PermissionLabels.All.First(each => each.Duty == permission).Words;
 
-    /// <summary>Whether some key may make a call, given as method and route, that asks for a duty.</summary>
+    /// <summary>Whether some key may make a call, given as method and route, that requires a permission.</summary>
     public static bool Opens(string call, Permission asked) => Named.Contains(call) || (call.StartsWith("GET ", StringComparison.Ordinal) && Read.Contains(asked));
 
-    /// <summary>The duties with which a key makes a call; null when it may not make it.</summary>
+    /// <summary>The permissions with which a key makes a call; null when the key may not make it.</summary>
     /// <param name="key">The key.</param>
     /// <param name="call">Method and route.</param>
-    /// <param name="asked">The duty of the endpoint; null for an open one.</param>
+    /// <param name="asked">The permission that the endpoint requires; null for an open endpoint.</param>
     public static FrozenSet<Permission>? For(ApiKey key, string call, Permission? asked)
     {
         var reads = Permissions.Set(key.Duties.Intersect(Reading));

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Qingjian.Registry.People.SignIn.Keys;
 
-/// <summary>Counts the calls of keys in this program, and adds them to the days in the database every ten seconds and at the stop.</summary>
+/// <summary>Counts the calls of keys in this program, and adds them to the daily totals in the database every ten seconds and at shutdown.</summary>
 internal sealed class KeyUse(IServiceScopeFactory scopes, TimeProvider clock, ILogger<KeyUse> log) : BackgroundService
 {
     private readonly ConcurrentDictionary<(string Key, DateOnly Day), Calls> unwritten = new();

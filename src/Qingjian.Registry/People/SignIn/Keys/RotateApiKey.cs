@@ -14,7 +14,7 @@ internal sealed class RotateApiKey : EntityAction<ApiKey, RotateApiKey.Request>
     {
         if (request.Hours is < 0 or > MaxHours)
             return Task.FromResult<Refusal?>(Refusal.OfField("key-hours", "hours", $"小时数应在0到{MaxHours}之间，请改正。"));
-        // Before the drawing this only gives the old secret another end; one that has ended stays so.
+        // While the new secret has not been drawn, rotating again only changes when the old secret ends; an old secret that has ended stays invalid.
         if (entity.AwaitsDrawing && !(entity.FormerUntil > work.Now))
             return Task.FromResult<Refusal?>(Refusal.Of("key-undrawn", "现在没有在用的密钥可以轮换，请系统管理员先领取。"));
         (entity.FormerHash, entity.FormerUntil) = (entity.AwaitsDrawing ? entity.FormerHash : entity.Hash, work.Now.AddHours(request.Hours));

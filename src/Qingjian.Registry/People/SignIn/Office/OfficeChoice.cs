@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.People.SignIn.Office;
 
-/// <summary>What the bureau has said of itself. There is at most one row.</summary>
+/// <summary>The bureau's declarations about itself. There is at most one row.</summary>
 internal sealed class OfficeChoice : IVersioned
 {
     public const string OnlyId = "office";

@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.People.SignIn.Office;
 
-/// <summary>The security administrator says that the bureau has no loggers, or takes that back.</summary>
+/// <summary>The security administrator declares that the bureau has no loggers, or withdraws that declaration.</summary>
 internal static class SayLoggers
 {
     internal sealed record Request(bool None);

@@ -5,14 +5,14 @@ using Qingjian.Registry.People.SignIn.Guessing;
 
 namespace Qingjian.Registry.People.SignIn.Office;
 
-/// <summary>管理员兼任: the head records that the office is too small to keep its administrators apart, approves each post that they hold besides, reads
-/// what they do, and lets in one who cannot sign in.</summary>
+/// <summary>管理员兼任: the head records that the office is too small to keep its administrators apart, approves each additional post that they hold, reads their
+/// audit records, and restores access for one who cannot sign in.</summary>
 internal static class SmallOffice
 {
     public const string Page = "/small-office";
 
-    /// <param name="Small">The arrangement is recorded.</param>
-    /// <param name="Administrators">Empty unless it is.</param>
+    /// <param name="Small">Whether the office is recorded as small.</param>
+    /// <param name="Administrators">Empty unless the office is recorded as small.</param>
     internal sealed record View(bool Small, IReadOnlyList<Waiting> Waiting, IReadOnlyList<Administrator> Administrators);
 
     /// <summary>A post that waits for the head.</summary>
@@ -100,7 +100,7 @@ internal static class SmallOffice
         return posts.OrderBy(post => post.Role).ToLookup(post => post.PersonId);
     }
 
-    // The line of a new password or post does not say whose it is.
+    // Adds the account owner's name, because the audit title for a new password or post does not contain it.
     private static async Task<List<ActRow>> Rows(IReadOnlyList<AuditRow> records, SignInDb db, CancellationToken ct)
     {
         var ids = records.Select(row => row.ObjectId).ToList();
@@ -122,7 +122,7 @@ internal static class SmallOffice
         ];
     }
 
-    // A record names the title of the post. Posts that have ended count too, and so does whatever id their holder had then.
+    // Matches audit records by the title of the post, so ended posts count too, whatever id their holder had then.
     private static async Task<IQueryable<AuditRow>> ActsOfAdministrators(SignInDb db, CancellationToken ct)
     {
         var roles = await db.IsSmallOffice(ct) ? Accounts.Administrators.ToList() : [];
@@ -183,7 +183,7 @@ internal static class SmallOffice
         return null;
     }
 
-    // A small office has no second security administrator who could do it.
+    // The head resets an administrator's password and second factor, because a small office has no second security administrator to do it.
     private static async Task<Outcome<PasswordSlip>> Restore(
         string id,
         RestoreAccess.Request request,

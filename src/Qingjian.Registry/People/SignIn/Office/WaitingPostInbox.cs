@@ -2,7 +2,7 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Registry.People.SignIn.Office;
 
-/// <summary>Lays before the head the posts that wait for his approval.</summary>
+/// <summary>Shows the head the posts that wait for approval.</summary>
 internal sealed class WaitingPostInbox(SignInDb db, IInstallationArea area) : IInboxSource
 {
     private const string Kind = "账号";

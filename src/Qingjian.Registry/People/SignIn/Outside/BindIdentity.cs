@@ -2,7 +2,7 @@ using Qingjian.Registry.People.SignIn.Guessing;
 
 namespace Qingjian.Registry.People.SignIn.Outside;
 
-/// <summary>绑定统一身份: one subject of the identity service for one account. Names are never compared, since two people may bear the same.</summary>
+/// <summary>绑定统一身份: binds one subject of the identity service to one account. Names are never compared, because two people may have the same name.</summary>
 internal static class BindIdentity
 {
     internal sealed record Request(
@@ -25,7 +25,7 @@ internal static class BindIdentity
         accounts.MapPost("/{id}/outside", For).Requires(Permission.ManagePeople).WithMetadata(Reauthentication.ByPolicy).WithSummary("为账号绑定统一身份");
     }
 
-    // He has shown both within minutes: who he is to the service, and the password of the account.
+    // Within the last minutes the user has proved both the identity at the service and the password of the account.
     private static async Task<Refusal?> Own(
         SignInDb db,
         Sessions sessions,

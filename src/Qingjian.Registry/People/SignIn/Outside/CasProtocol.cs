@@ -36,7 +36,7 @@ internal static class CasProtocol
         ]);
     }
 
-    // Exactly one result counts: a refusal repeats the ticket, and not every server escapes it.
+    // Accepts only a response with exactly one result: a refusal repeats the ticket, and not every server escapes it.
     private static XElement? ResultOf(string text)
     {
         try

@@ -3,8 +3,8 @@ using Microsoft.AspNetCore.WebUtilities;
 
 namespace Qingjian.Registry.People.SignIn.Outside;
 
-/// <summary>The line to the identity service. The library puts the client's secret into the form; a service that does not say it takes it there wants
-/// <c>client_secret_basic</c> (OpenID Connect Discovery 3).</summary>
+/// <summary>The HTTP handler for requests to the identity service. The library puts the client's secret into the form; a service that does not declare support
+/// for that expects <c>client_secret_basic</c> (OpenID Connect Discovery 3).</summary>
 internal sealed class ClientSecretLine(HttpMessageHandler inner) : DelegatingHandler(inner)
 {
     public bool InHeader { get; set; }

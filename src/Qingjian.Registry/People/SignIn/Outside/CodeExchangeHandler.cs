@@ -24,7 +24,7 @@ internal sealed class CodeExchangeHandler(
 
     private PropertiesDataFormat States => new(protection.CreateProtector("identity service", Options.Service.Key));
 
-    // Never from the Host header: whoever chose that could present a CAS ticket that was issued for another site.
+    // The callback URL is never built from the Host header: whoever chose that header could present a CAS ticket that was issued for another site.
     private string Back => Options.Service.Site + Options.CallbackPath.Value;
 
     protected override Task HandleChallengeAsync(AuthenticationProperties properties)
@@ -49,7 +49,7 @@ internal sealed class CodeExchangeHandler(
         {
             return HandleRequestResult.Success(new(PersonOf(await Exchange(state, way)), way, Scheme.Name));
         }
-        // Thrown further, the failure would lose the page that was asked for.
+        // If the exception propagated, the page that the user asked for would be lost.
         catch (Exception fault) when (!Context.RequestAborted.IsCancellationRequested)
         {
             return HandleRequestResult.Fail(fault, way);
@@ -70,7 +70,7 @@ internal sealed class CodeExchangeHandler(
     {
         var field = Options.Service.SubjectField is { Length: > 0 } named ? named : CasProtocol.User;
         var subject = fields.First(field) ?? throw fields.Lacks($"标识字段 {field}，或者它有多个值");
-        // Services mask numbers as 138****0000, and fill the record of nobody with 0 or "null". Several people would share such a subject.
+        // Services mask numbers as 138****0000, and return 0 or "null" for a missing user. Several people would share such a subject.
         if (subject is "0" or "null" or { Length: > 200 } || subject.Contains("**", StringComparison.Ordinal))
             throw new AuthenticationFailureException($"字段 {field} 的值是空值、打了星号或者太长，不能区分用户。请换一个标识字段。");
         return new(new ClaimsIdentity([new("sub", subject), new("name", fields.First(Options.Service.NameField) ?? subject)], Scheme.Name));

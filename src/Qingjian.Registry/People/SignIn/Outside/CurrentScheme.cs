@@ -3,7 +3,8 @@ using Microsoft.AspNetCore.Authentication;
 
 namespace Qingjian.Registry.People.SignIn.Outside;
 
-/// <summary>Lets only the handler of the protocol in force take answers. The framework would ask every registered handler, also one without settings.</summary>
+/// <summary>Lets only the handler of the configured protocol process callbacks. The framework would ask every registered handler, even one without
+/// settings.</summary>
 internal sealed class CurrentScheme(IOptions<AuthenticationOptions> registered, IOptions<IdentityServiceOptions> own) : AuthenticationSchemeProvider(registered)
 {
     public override async Task<IEnumerable<AuthenticationScheme>> GetRequestHandlerSchemesAsync() =>

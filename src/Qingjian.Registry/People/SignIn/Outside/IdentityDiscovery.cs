@@ -4,8 +4,8 @@ using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 
 namespace Qingjian.Registry.People.SignIn.Outside;
 
-/// <summary>Asks the identity service for its description at each sign-in. The library's own keeps what it read for hours and renews it in the background: it
-/// would send people to a service that is down, and refuse the first sign-ins after a change of keys.</summary>
+/// <summary>Fetches the identity service's discovery document at each sign-in. The library's own manager caches it for hours and renews it in the background:
+/// it would send people to a service that is down, and refuse the first sign-ins after a change of keys.</summary>
 internal sealed class IdentityDiscovery(string provider, IDocumentRetriever documents, ClientSecretLine line)
     : IConfigurationManager<OpenIdConnectConfiguration>
 {
@@ -22,10 +22,11 @@ internal sealed class IdentityDiscovery(string provider, IDocumentRetriever docu
 
     internal static string? Fault(string provider, OpenIdConnectConfiguration found)
     {
-        // Discovery 4.3. Tokens are held against the issuer that is named here, bindings are kept under the one of the settings.
+        // Discovery 4.3. Tokens are validated against the issuer in this document, while bindings are stored under the issuer in the settings, so the two must
+        // match.
         if (found.Issuer?.TrimEnd('/') != provider)
             return $"设置的服务地址是 {provider}，认证服务却自称 {found.Issuer}。两者须一致。";
-        // Core 3.1.3. A service behind a proxy easily names itself by http.
+        // Core 3.1.3. A service behind a proxy often advertises http addresses.
         string?[] used = [found.AuthorizationEndpoint, found.TokenEndpoint, found.PushedAuthorizationRequestEndpoint];
         return Array.Find(used, address => !string.IsNullOrEmpty(address) && !IdentityServiceOptions.IsGuarded(address)) is { } open
             ? $"认证服务给出了不加密的地址 {open}，请对方改为 https。"

@@ -3,8 +3,8 @@ using Microsoft.AspNetCore.Authentication;
 namespace Qingjian.Registry.People.SignIn.Outside;
 
 /// <summary>The texts and numbers in an answer of the identity service, by their paths, such as <c>data.userId</c>.</summary>
-/// <param name="fields">A path stands once for each of its values.</param>
-/// <param name="secrets">What was sent to the service and must not reach the log if its complaint repeats it.</param>
+/// <param name="fields">A path appears once for each of its values.</param>
+/// <param name="secrets">Values sent to the service that must not reach the log if its error message repeats them.</param>
 internal sealed class IdentityFields(IEnumerable<(string Path, string Value)> fields, params string[] secrets)
 {
     private readonly ILookup<string, string> values = fields.Distinct().ToLookup(each => each.Path, each => each.Value);
@@ -13,13 +13,14 @@ internal sealed class IdentityFields(IEnumerable<(string Path, string Value)> fi
     public string? First(params IEnumerable<string> paths) =>
         paths.Select(path => values[path].ToList() is [var only] && !string.IsNullOrWhiteSpace(only) ? only : null).OfType<string>().FirstOrDefault();
 
-    /// <summary>What the service says went wrong, as a sentence; empty when it says nothing.</summary>
+    /// <summary>The error that the service reports, as a sentence; empty when it reports none.</summary>
     public string Complaint() =>
         $"{First("error", "errcode", "errorCode", "code")} {First("error_description", "errmsg", "errorMsg", "msg", "message")}".Trim() is { Length: > 0 } said
             ? $"对方答复：{secrets.Where(each => each.Length > 0).Aggregate(said, (text, each) => text.Replace(each, "…", StringComparison.Ordinal))}。"
             : "";
 
-    /// <summary>The names of the fields help an administrator who mistyped one. Their values are personal data or tokens, and stay out.</summary>
+    /// <summary>The exception for a missing field. It lists the field names, which help an administrator who mistyped one, but not their values, which are
+    /// personal data or tokens.</summary>
     public AuthenticationFailureException Lacks(string what) =>
         new($"答复里没有{what}。{Complaint()}答复的字段有：{string.Join("、", values.Select(each => each.Key).DefaultIfEmpty("无"))}。");
 

@@ -34,7 +34,7 @@ internal enum TokenExchange
     Get,
 }
 
-/// <summary>Where the token stands when the user is asked for (RFC 6750, 2).</summary>
+/// <summary>Where the token is sent in the request for the user's details (RFC 6750, 2).</summary>
 internal enum TokenPlace
 {
     [Label("GET，令牌在 Bearer 请求头")]
@@ -48,14 +48,14 @@ internal enum TokenPlace
 }
 
 /// <summary>An identity service, without its secret.</summary>
-/// <param name="Name">Stands on the button.</param>
+/// <param name="Name">Shown on the sign-in button.</param>
 /// <param name="Address">OpenID Connect: the issuer. CAS: the address below which <c>/login</c> lies. OAuth: the authorization endpoint.</param>
-/// <param name="Enabled">Without it only the administrator's trial works.</param>
+/// <param name="Enabled">When false, only the administrator's trial sign-in works.</param>
 /// <param name="Site">Scheme and host of this installation, as they are registered with the service.</param>
 /// <param name="UserAddress">OAuth. A name in braces, such as {openid}, is filled from the answer with the token.</param>
 /// <param name="SubjectField">OAuth: a path such as data.userId. CAS: an attribute, or empty for the user's name there.</param>
-/// <param name="NameField">The same for the name that is shown.</param>
-/// <param name="PlainHttp">CAS and OAuth: the service lies in an inner network and has no TLS.</param>
+/// <param name="NameField">The path or attribute of the display name.</param>
+/// <param name="PlainHttp">CAS and OAuth: the service is in an internal network and has no TLS.</param>
 internal sealed record IdentityProvider(
     IdentityProtocol Protocol,
     string Name,
@@ -78,7 +78,8 @@ internal sealed record IdentityProvider(
 {
     internal bool IsCas => Protocol is IdentityProtocol.Cas2 or IdentityProtocol.Cas3;
 
-    /// <summary>Subjects are bound under this key. It names who says the subject and in which field, since any other means other people.</summary>
+    /// <summary>Subjects are bound under this key. It names the service and the field that give the subject, because the same value from another service or
+    /// field means another person.</summary>
     internal string Key =>
         IsCas ? $"cas:{Address.TrimEnd('/')}#{SubjectField}"
         : Protocol == IdentityProtocol.Oauth ? $"oauth:{UserAddress.Split('?')[0]}#{SubjectField}"
@@ -87,7 +88,7 @@ internal sealed record IdentityProvider(
     /// <summary>Where the client's secret is sent.</summary>
     internal (IdentityProtocol, string) SecretReceiver => (Protocol, Protocol == IdentityProtocol.Oauth ? TokenAddress : Address);
 
-    /// <summary>Without blanks, and without the ends of addresses that people paste from a service's guide.</summary>
+    /// <summary>Returns a copy without surrounding blanks, and without the address suffixes that people paste from a service's guide.</summary>
     public IdentityProvider Tidied() =>
         this with
         {
@@ -107,7 +108,7 @@ internal sealed record IdentityProvider(
             SecretParameter = SecretParameter.Trim(),
         };
 
-    /// <summary>What is wrong with it; null when nothing.</summary>
+    /// <summary>Returns the first invalid setting as a refusal; null when all are valid.</summary>
     public Refusal? Fault() =>
         this switch
         {

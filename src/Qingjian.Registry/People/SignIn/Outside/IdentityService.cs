@@ -9,11 +9,9 @@ using Qingjian.Registry.People.SignIn.Guessing;
 
 namespace Qingjian.Registry.People.SignIn.Outside;
 
-/// <summary>
-/// The way to the identity service and back, in any protocol. It ends in a sealed ticket that says who the service saw, and on the sign-in page, which
-/// turns the ticket into a session (<see cref="SignInFromOutside"/>). A session's cookie is strict, and would not be sent at the end of a way that began on
-/// another site.
-/// </summary>
+/// <summary>The redirect to the identity service and back, in any protocol. It ends with an encrypted ticket that names the authenticated user, and on the
+/// sign-in page, which exchanges the ticket for a session (<see cref="SignInFromOutside"/>). The session cookie is SameSite=Strict, so it would not be sent
+/// after a redirect that began on another site.</summary>
 internal static class IdentityService
 {
     public const string Ticket = "outside",
@@ -63,7 +61,7 @@ internal static class IdentityService
 
     public static string SchemeOf(IdentityProvider service) => service.Protocol == IdentityProtocol.Oidc ? Oidc : CodeExchange;
 
-    /// <summary>Who the service in force saw in this browser a moment ago; null for nobody.</summary>
+    /// <summary>The user whom the configured service authenticated in this browser a moment ago; null for nobody.</summary>
     public static async Task<Seen?> Read(HttpContext http, IdentityServiceOptions options) =>
         options.Service is { Enabled: true, Key: var key }
         && await http.AuthenticateAsync(Ticket) is { Principal: { } person, Properties: { } way }
@@ -71,7 +69,8 @@ internal static class IdentityService
             ? new(person.FindFirstValue("id")!, person.FindFirstValue("sub")!, person.FindFirstValue("name")!, key)
             : null;
 
-    /// <summary>Sends the browser to the service. A trial ends without a ticket, and tells the administrator who was seen or what went wrong.</summary>
+    /// <summary>Redirects the browser to the service. A trial ends without a ticket, and shows the administrator who was authenticated or what went
+    /// wrong.</summary>
     public static async Task<IResult> Begin(HttpContext http, IdentityProvider service, string? then, bool trial = false)
     {
         var way = new AuthenticationProperties { RedirectUri = "/sign-in" };
@@ -82,7 +81,7 @@ internal static class IdentityService
             await http.ChallengeAsync(SchemeOf(service), way);
             return TypedResults.Empty;
         }
-        // Absent, slow, or answering something else than its description: the library has an exception of its own for each.
+        // The service may be down, slow, or return something other than its discovery document: the library has a different exception for each.
         catch (Exception fault) when (!http.RequestAborted.IsCancellationRequested)
         {
             LogOf(http).LogWarning(fault, "The identity service does not answer as it should.");
@@ -90,7 +89,7 @@ internal static class IdentityService
         }
     }
 
-    // The sign-in page, told how the way ended.
+    // The URL of the sign-in page, with the outcome of the redirect in its query.
     private static string Back(string how, AuthenticationProperties? way) =>
         $"/sign-in?outside={how}{(way?.GetString(Then) is { Length: > 0 } then ? $"&then={Uri.EscapeDataString(then)}" : "")}";
 
@@ -128,7 +127,7 @@ internal static class IdentityService
 
     private static SocketsHttpHandler LineOf(IdentityServiceOptions own)
     {
-        // All sign-ins share the line. With a session cookie of the service, it could answer one person's call with another's name.
+        // All sign-ins share this handler, so cookies are off: with a session cookie, the service could answer one person's call with another's name.
         var line = new SocketsHttpHandler
         {
             AllowAutoRedirect = false,
@@ -138,8 +137,8 @@ internal static class IdentityService
         return own.Authority.Length > 0 ? line : new OutboundConnection(own.Networks).Guard(line, httpsOnly: true);
     }
 
-    // The handler takes an unsigned token on the word of TLS alone, and one that was made out to others too (Core 3.1.3.7).
-    // Thrown, the failure keeps the page that was asked for.
+    // Rejects two tokens that the handler would accept: an unsigned one received over TLS, and one that was also issued to other clients (Core 3.1.3.7). The
+    // failure is thrown so that the requested page is preserved.
     private static Task CheckToken(TokenValidatedContext context)
     {
         var (token, client) = (context.SecurityToken, context.Options.ClientId);
@@ -150,7 +149,7 @@ internal static class IdentityService
         return Task.CompletedTask;
     }
 
-    // Roles and whatever else the service says are dropped here.
+    // Keeps only the subject and the name; roles and all other claims of the service are dropped.
     private static async Task KeepLittle(TicketReceivedContext context, string provider)
     {
         var (subject, way) = (context.Principal!.FindFirstValue("sub")!, context.Properties!);

@@ -3,22 +3,22 @@ namespace Qingjian.Registry.People.SignIn.Outside;
 /// <summary>The city's identity service as the section <c>SignIn:Oidc</c> fixes it, or as its page stores it under <c>SignIn:Outside</c>.</summary>
 public sealed class IdentityServiceOptions
 {
-    /// <summary>The issuer of OpenID Connect; <c>/.well-known/openid-configuration</c> lies below. Empty leaves the choice to the page.</summary>
+    /// <summary>The issuer of OpenID Connect, under which <c>/.well-known/openid-configuration</c> is found. Empty leaves the choice to the page.</summary>
     public string Authority { get; set; } = "";
 
-    /// <summary>What the service calls this house.</summary>
+    /// <summary>The identity service's name for this installation.</summary>
     public string ClientId { get; set; } = "";
 
     /// <summary>Empty for a public client.</summary>
     public string ClientSecret { get; set; } = "";
 
-    /// <summary>What people call it; it stands on the button.</summary>
+    /// <summary>The display name of the service, shown on the sign-in button.</summary>
     public string Name { get; set; } = "统一身份认证";
 
-    /// <summary>How long each of its answers is waited for.</summary>
+    /// <summary>The timeout for each request to the service.</summary>
     public int Seconds { get; set; } = 10;
 
-    /// <summary>Inner addresses and networks that a service typed on the page may have. Plain HTTP goes to these alone.</summary>
+    /// <summary>Internal addresses and networks allowed for a service entered on the page. Plain HTTP is allowed only to these.</summary>
     public string Networks { get; set; } = OutboundConnection.PrivateNetworks;
 
     /// <summary>The form of the page 统一身份认证 as JSON. Only that page writes it.</summary>
@@ -33,7 +33,7 @@ public sealed class IdentityServiceOptions
 
     internal bool IsFit => Authority.Length == 0 || (IsGuarded(Authority) && ClientId.Length > 0 && Seconds is >= 1 and <= 60);
 
-    /// <summary>Whether nobody on the way reads what is sent to an address.</summary>
+    /// <summary>Whether requests to an address cannot be read in transit: HTTPS, or HTTP to the loopback address.</summary>
     internal static bool IsGuarded(string url) =>
         Uri.TryCreate(url, UriKind.Absolute, out var address)
         && (address.Scheme == Uri.UriSchemeHttps || (address.Scheme == Uri.UriSchemeHttp && address.IsLoopback));

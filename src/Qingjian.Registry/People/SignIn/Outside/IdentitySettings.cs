@@ -18,8 +18,8 @@ internal static class IdentitySettings
 
     internal sealed record Tried(string? Subject, string? Name, string? Fault);
 
-    /// <param name="Service">Null removes it.</param>
-    /// <param name="Secret">Empty keeps the stored one while the address that receives it stays.</param>
+    /// <param name="Service">Null removes the service.</param>
+    /// <param name="Secret">Empty keeps the stored secret, provided the address that receives it is unchanged.</param>
     /// <param name="Rebind">Confirms that the present bindings stop counting.</param>
     internal sealed record Choice(long Version, IdentityProvider? Service, string? Secret = null, bool Rebind = false);
 
@@ -72,12 +72,12 @@ internal static class IdentitySettings
             change.Values["SignIn:Outside:Stored"] = JsonSerializer.Serialize(service, StoredJson.Options);
             change.Secrets["SignIn:Outside:ClientSecret"] = secret;
         }
-        // A trial says nothing of other settings.
+        // The result of an earlier trial does not apply to the new settings.
         await http.SignOutAsync(IdentityService.Trial);
         return await settingsStore.Save(Group, change, ct);
     }
 
-    // Whoever changes where the secret goes has to know it: else he could have it sent to himself.
+    // A user who changes where the secret is sent must enter it again; otherwise the user could have it sent to an address of their own.
     private static Outcome<string> SecretOf(IdentityProvider? service, string typed, IdentityServiceOptions now)
     {
         if (service is null || service.IsCas)

@@ -91,7 +91,7 @@ internal static partial class OauthProtocol
 
     private static List<(string, string)>? FieldsOf(string text)
     {
-        // Services that follow a draft of the standard answer like a form.
+        // Services that follow a draft of the standard send a form-encoded response.
         if (text.StartsWith("access_token=", StringComparison.Ordinal) || text.StartsWith("error=", StringComparison.Ordinal))
             return [.. QueryHelpers.ParseQuery(text).Select(each => (each.Key, each.Value.ToString()))];
         try
@@ -105,7 +105,7 @@ internal static partial class OauthProtocol
         }
     }
 
-    // In the query only: the path is a part of the key under which subjects are bound.
+    // Matches placeholders in the query only, because the path is part of the key under which subjects are bound.
     [GeneratedRegex(@"(?<=\?.*)\{(\w+)\}")]
     private static partial Regex Placeholder();
 }

@@ -3,12 +3,13 @@ using Qingjian.Registry.People.SignIn.Guessing;
 
 namespace Qingjian.Registry.People.SignIn.Outside;
 
-/// <summary>统一身份认证登录. The service says who somebody is and no more: he needs an account that is bound to him, a post, and his code if he has one.</summary>
+/// <summary>统一身份认证登录. The service only establishes the identity: the user still needs a bound account, a post, and a code if the account has a second
+/// factor.</summary>
 internal static class SignInFromOutside
 {
     private const int StartsAnHour = 1200;
 
-    /// <param name="Name">Of the identity service; null where the house has none.</param>
+    /// <param name="Name">Name of the identity service; null where the installation has none.</param>
     /// <param name="Site">The address of this installation to which the service returns, and at which a sign-in has to begin; empty for any.</param>
     internal sealed record Service(string? Name, string Site);
 
@@ -70,7 +71,7 @@ internal static class SignInFromOutside
         return await sessions.Open(new(account, posts, by.Length == 0 ? "统一身份认证" : $"统一身份认证和{by}"), outside: true, http, ct);
     }
 
-    /// <summary>Uses a ticket up; false when that was done before.</summary>
+    /// <summary>Consumes a ticket; false when it was already used.</summary>
     internal static async Task<bool> Spend(IdentityService.Seen seen, Tallies tallies, SignInDb db, HttpContext http)
     {
         await http.SignOutAsync(IdentityService.Ticket);

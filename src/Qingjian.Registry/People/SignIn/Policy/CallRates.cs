@@ -3,7 +3,8 @@ using Qingjian.Registry.People.SignIn.Guessing;
 
 namespace Qingjian.Registry.People.SignIn.Policy;
 
-/// <summary>Holds people and strangers to the rates of the policy. Each program counts for itself: this spares the house, nothing depends on it.</summary>
+/// <summary>Enforces the policy's rate limits on users and anonymous callers. Each process counts for itself: the limits only reduce load, and nothing depends
+/// on them.</summary>
 internal sealed class CallRates(TimeProvider clock)
 {
     // Signing in has limits of its own; suppliers and text gateways bring keys of their own.
@@ -12,14 +13,14 @@ internal sealed class CallRates(TimeProvider clock)
     private readonly Window minute = new(TimeSpan.FromMinutes(1)),
         hour = new(TimeSpan.FromHours(1));
 
-    /// <summary>The answer to a call beyond its rate; null for one within.</summary>
+    /// <summary>The refusal for a call over its rate limit; null for a call within it.</summary>
     public Refusal? Refuse(HttpContext http, Caller caller, SignInPolicy policy)
     {
         var (path, now) = (http.Request.Path, clock.GetUtcNow());
         // One look at a map asks for dozens of tiles.
         if (path.StartsWithSegments("/api/base-maps") || (caller.Role is null && Array.Exists(NoStrangers, door => path.StartsWithSegments(door))))
             return null;
-        // An act on many things is one call.
+        // A bulk action counts as one call.
         if (InnerCalls.IsInner(http))
             return null;
         var who = caller.Role is null ? Tallies.SourceOf(caller.Address) : $"{caller.PersonId} {caller.PostId}";
@@ -40,7 +41,7 @@ internal sealed class CallRates(TimeProvider clock)
         private readonly ConcurrentDictionary<string, int> calls = new();
         private long number;
 
-        /// <summary>Counts a call; how long to wait when it is one too many.</summary>
+        /// <summary>Counts a call and returns how long to wait if it exceeds the limit; otherwise null.</summary>
         public TimeSpan? Over(string who, int max, DateTimeOffset now)
         {
             if (max == 0)

@@ -1,6 +1,6 @@
 namespace Qingjian.Registry.People.SignIn.Policy;
 
-/// <summary>修改登录策略. The trail names each setting with its value before and after.</summary>
+/// <summary>修改登录策略. The audit log names each setting with its value before and after.</summary>
 internal static class ChangePolicy
 {
     internal sealed record Request(SignInPolicy Policy, long Version);
@@ -23,14 +23,14 @@ internal static class ChangePolicy
         var inForce = (await policies.Read(ct)).Rules;
         if (PolicyLines.All.FirstOrDefault(line => line.IsKept && line.MeetsLevelThree(inForce) && !line.MeetsLevelThree(policy)) is { } lowered)
             return Refusal.OfField("policy-lowered", lowered.Field, $"“{lowered.Word}”不能低于等级保护三级的要求，请改回。");
-        // From now on the saved policy holds as it is.
+        // After the grace period has ended, saving removes its row, so the saved policy applies unchanged from now on.
         if (await policies.LevelThreeOn(ct) <= db.Today)
             db.Grace.RemoveRange(await db.Grace.ToListAsync(ct));
         var changes = PolicyLines
             .All.Where(line => line.Says(inForce) != line.Says(policy))
             .Select(line => $"{line.Word}：{line.Says(inForce)} → {line.Says(policy)}")
             .ToList();
-        // Most roles are only counted in those words; the trail has to tell which.
+        // The texts above give most roles only as a count; the audit log has to name them.
         if (!inForce.FactorRoles.SequenceEqual(policy.FactorRoles))
             changes.Add($"角色代码：{string.Join(' ', policy.FactorRoles.Select(role => $"{role}").DefaultIfEmpty("无"))}");
         row.Rules = policy;

@@ -2,8 +2,8 @@ using Qingjian.Platform.Messaging.Inbox;
 
 namespace Qingjian.Registry.People.SignIn.Policy;
 
-/// <summary>During the <see cref="PolicyGrace"/>, tells those who will need a second factor to set it up, and the security administrator what is coming.
-/// </summary>
+/// <summary>During the <see cref="PolicyGrace"/>, reminds users who will need a second factor to set it up, and notifies the security administrator of the
+/// coming change.</summary>
 internal sealed class GraceInbox(SignInDb db, Policies policies) : IInboxSource
 {
     private const string Kind = "账号";

@@ -2,8 +2,8 @@ using Microsoft.AspNetCore.Identity;
 
 namespace Qingjian.Registry.People.SignIn.Policy;
 
-/// <summary>Holds a password against the policy. Under each it has at most 128 characters and does not contain the account's name; one that somebody
-/// chooses contains neither his name nor his unit nor the product either.</summary>
+/// <summary>Validates a password against the policy. Under every policy it has at most 128 characters and does not contain the user name; a password that a
+/// person chooses must not contain the person's name, unit or the product name either.</summary>
 internal sealed class PasswordRules(Policies policies) : IPasswordValidator<Account>
 {
     private const int Longest = 128,
@@ -34,7 +34,7 @@ internal sealed class PasswordRules(Policies policies) : IPasswordValidator<Acco
             ? $"这个口令容易被猜到：它主要由{parts}组成。请换成几个不相干的词，或者加长。"
             : null;
 
-    /// <summary>What is asked of somebody with these posts, as a sentence.</summary>
+    /// <summary>The password requirements for somebody with these posts, as a sentence.</summary>
     internal static string Wanted(SignInPolicy policy, IReadOnlyList<Post> posts) => Wanted(policy, IsAdministrator(posts));
 
     private static string Wanted(SignInPolicy policy, bool administrator) =>

@@ -1,6 +1,7 @@
 namespace Qingjian.Registry.People.SignIn.Policy;
 
-/// <summary>The policy in force. Every request asks for it, so a program keeps it for a few seconds: that long the others lag behind a change.</summary>
+/// <summary>The policy in force. Every request needs it, so each program caches it for a few seconds; other programs see a change only after that
+/// time.</summary>
 internal sealed class Policies(SignInDb db, Policies.Memory memory, TimeProvider clock)
 {
     private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(5);
@@ -8,7 +9,7 @@ internal sealed class Policies(SignInDb db, Policies.Memory memory, TimeProvider
     public async Task<SignInPolicy> InForce(CancellationToken ct) =>
         memory.Last is { } last && clock.GetElapsedTime(last.At) < Fresh ? last.Row.Rules : (await Read(ct)).Rules;
 
-    /// <summary>As it is stored now, raised to level 3 once the grace of an upgraded installation has ended.</summary>
+    /// <summary>Reads the stored policy, raised to level 3 once the grace period of an upgraded installation has ended.</summary>
     public async Task<KeptPolicy> Read(CancellationToken ct)
     {
         var asked = clock.GetTimestamp();
@@ -19,7 +20,7 @@ internal sealed class Policies(SignInDb db, Policies.Memory memory, TimeProvider
         return row;
     }
 
-    /// <summary>The day from which an upgraded installation is held to level 3; null for others.</summary>
+    /// <summary>The day from which level 3 is enforced on an upgraded installation; null for others.</summary>
     public Task<DateOnly?> LevelThreeOn(CancellationToken ct) => db.Grace.Select(grace => grace.LevelThreeOn).SingleOrDefaultAsync(ct);
 
     /// <summary>Begins the grace if it has not begun. One that began while the clock was ahead is shortened to its proper length.</summary>
@@ -39,7 +40,7 @@ internal sealed class Policies(SignInDb db, Policies.Memory memory, TimeProvider
 
         public Look? Last { get; private set; }
 
-        // A slow read must not bring back what was changed meanwhile.
+        // Stores a snapshot unless a newer one is cached, so that a slow read cannot restore an outdated policy.
         public void Keep(Look look)
         {
             lock (gate)

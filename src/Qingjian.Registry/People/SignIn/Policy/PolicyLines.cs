@@ -1,16 +1,16 @@
 namespace Qingjian.Registry.People.SignIn.Policy;
 
-/// <summary>Each setting of the policy: its words, its bounds, and what level 3 asks of it.</summary>
+/// <summary>Each setting of the policy: its label, its bounds, and what level 3 requires of it.</summary>
 internal static class PolicyLines
 {
-    /// <param name="Field">As the request spells it.</param>
-    /// <param name="Says">Its value in words.</param>
-    /// <param name="Raise">Makes it meet level 3; what is stricter stays.</param>
+    /// <param name="Field">The name of the setting in the request.</param>
+    /// <param name="Says">Formats the setting's value as text.</param>
+    /// <param name="Raise">Raises the setting to level 3; a stricter value is left alone.</param>
     internal sealed record Line(string Field, string Word, Func<SignInPolicy, string> Says, Func<SignInPolicy, SignInPolicy>? Raise)
     {
         public Func<SignInPolicy, Refusal?>? Fault { get; init; }
 
-        /// <summary>Once it meets level 3, it cannot be set below that.</summary>
+        /// <summary>Whether the setting, once it meets level 3, can no longer be lowered below it.</summary>
         public bool IsKept { get; init; }
 
         public bool MeetsLevelThree(SignInPolicy policy) => Says(policy) == Says(Raise?.Invoke(policy) ?? policy);
@@ -82,7 +82,7 @@ internal static class PolicyLines
             Fault = p => of(p) < min || of(p) > max ? Refusal.OfField("policy-range", field, $"“{word}”应在{min}到{max}之间，请改正。") : null,
         };
 
-    // Below its least a rate would shut the administrator out of the page on which he could raise it.
+    // A rate has a minimum, because a lower one would lock the administrator out of the page on which it is raised.
     private static Line Rate(string field, string word, int min, Func<SignInPolicy, int> of, Func<SignInPolicy, SignInPolicy> raise)
     {
         var line = Number(field, word, "次", min, 1_000_000, of, raise);

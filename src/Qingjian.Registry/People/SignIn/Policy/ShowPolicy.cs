@@ -1,12 +1,12 @@
 namespace Qingjian.Registry.People.SignIn.Policy;
 
-/// <summary>The policy, held against level 3 together with what else of the house concerns signing in.</summary>
+/// <summary>The policy, checked against level 3 together with the installation's other settings that concern signing in.</summary>
 internal static class ShowPolicy
 {
     private const int MinRounds = 210_000;
 
     /// <param name="LevelThree">The same policy with each setting raised that falls short.</param>
-    /// <param name="Address">Where the caller comes from, as the house sees it.</param>
+    /// <param name="Address">The caller's address, as the server sees it.</param>
     /// <param name="LevelThreeOn">The coming day on which the policy is raised by itself; null when there is none.</param>
     internal sealed record View(
         SignInPolicy Policy,
@@ -17,7 +17,7 @@ internal static class ShowPolicy
         DateOnly? LevelThreeOn
     );
 
-    /// <param name="Field">The setting of the policy; null for what has to be mended elsewhere.</param>
+    /// <param name="Field">The setting of the policy; null for a point that has to be fixed elsewhere.</param>
     internal sealed record Check(string? Field, string Word, string Now, string Wanted, bool Met);
 
     public static async Task<Ok<View>> Handle(SignInDb db, Policies policies, IOptions<AccessOptions> options, HttpContext http, CancellationToken ct)

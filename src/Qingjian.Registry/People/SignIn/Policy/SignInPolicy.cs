@@ -2,7 +2,7 @@ using Qingjian.Registry.People.SignIn.Factors;
 
 namespace Qingjian.Registry.People.SignIn.Policy;
 
-/// <summary>By which rules a password is held.</summary>
+/// <summary>The set of rules that passwords must meet.</summary>
 internal enum PasswordProfile
 {
     /// <summary>GB/T 22239 level 3: three of four kinds of characters, and a change now and then.</summary>
@@ -16,14 +16,14 @@ internal enum PasswordProfile
 
 /// <summary>登录策略: what the security administrator demands of passwords, second factors and sessions.</summary>
 /// <param name="PasswordDays">Age at which a password is changed; 0 for never.</param>
-/// <param name="Remembered">So many former passwords are not taken again.</param>
+/// <param name="Remembered">How many former passwords cannot be reused.</param>
 /// <param name="FactorOutside">Whoever comes from outside <paramref name="OfficeNetworks"/> needs a second factor.</param>
-/// <param name="OfficeNetworks">With commas between them; empty for all private addresses.</param>
+/// <param name="OfficeNetworks">Comma-separated networks; empty for all private addresses.</param>
 /// <param name="AsksAgain">Posts, accounts, keys, decisions of cases and this policy are changed only within five minutes of giving a password or code.</param>
 /// <param name="Tries">Wrong passwords for one account from one address; also wrong codes for one account.</param>
 /// <param name="TriesOfAccount">Wrong passwords for one account from all addresses.</param>
 /// <param name="TriesOfAddress">Failed sign-ins from one address within ten minutes.</param>
-/// <param name="CallsPerMinute">Of one person; 0 for no limit, as for the next two.</param>
+/// <param name="CallsPerMinute">Calls of one person; 0 for no limit, as for the next two.</param>
 internal sealed record SignInPolicy(
     PasswordProfile Profile,
     int LeastLength,
@@ -49,7 +49,7 @@ internal sealed record SignInPolicy(
     int ExportsPerHour
 )
 {
-    /// <summary>What holds in a demo city, and during the <see cref="PolicyGrace"/> of an upgraded installation that never saved a policy.</summary>
+    /// <summary>The policy of a demo city, and of an upgraded installation that never saved one, during its <see cref="PolicyGrace"/>.</summary>
     public static SignInPolicy Initial { get; } =
         new(
             PasswordProfile.Djcp3,

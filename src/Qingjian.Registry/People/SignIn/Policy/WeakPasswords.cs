@@ -7,7 +7,7 @@ internal static partial class WeakPasswords
     private const int Enough = 8,
         Shortest = 3;
 
-    // What comes to mind first in a bureau of the environment, in English and pinyin.
+    // The words that staff of an environment bureau think of first, in English and pinyin.
     private static readonly string[] Words = (
         "password passwd pass administrator admin root system manager login welcome hello test guest user default secret master iloveyou love china "
         + "mima guanliyuan xitong anquan shenji denglu yonghu ceshi nihao woaini zhongguo beijing shanghai 5201314 1314 520 "
@@ -53,7 +53,7 @@ internal static partial class WeakPasswords
             var (length, kind) = stretches.MaxBy(stretch => stretch.Length);
             if (length > 0)
                 found.Add(kind);
-            // There are thousands of Chinese characters to choose from.
+            // A Chinese character counts double, because there are thousands to choose from.
             left += length == 0 && text[at] > '\u2e7f' ? 2 : 1;
             at += Math.Max(length, 1);
         }
@@ -64,7 +64,7 @@ internal static partial class WeakPasswords
 
     private static bool Begins(string text, int at, string word) => text.AsSpan(at).StartsWith(word, StringComparison.Ordinal);
 
-    // How much of the text from here on stands in the other, beginning at one of its first places.
+    // The length of the longest match between the text from this position and the other string, starting at any of that string's first positions.
     private static int Longest(string text, int at, string other, int places) =>
         Enumerable.Range(0, places).Select(from => text.AsSpan(at).CommonPrefixLength(other.AsSpan(from))).DefaultIfEmpty().Max();
 

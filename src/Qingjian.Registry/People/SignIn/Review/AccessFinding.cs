@@ -28,7 +28,7 @@ internal enum AccessDoubt
     Temporary,
 }
 
-/// <summary>What takes the access away.</summary>
+/// <summary>The action that withdraws the access.</summary>
 internal enum AccessRemedy
 {
     [Label("停用账号", Tone.Plain)]
@@ -44,13 +44,13 @@ internal enum AccessRemedy
     RevokeKey,
 }
 
-/// <summary>An account, post, token or key that perhaps should no longer be.</summary>
-/// <param name="Id">Of the account, post, token or key, as the remedy says.</param>
+/// <summary>An account, post, token or key that should perhaps be withdrawn.</summary>
+/// <param name="Id">Id of the account, post, token or key, depending on the remedy.</param>
 /// <param name="AccountId">Null for the key of another system.</param>
 /// <param name="Name">The person with his user name, or the other system.</param>
 /// <param name="What">The posts, token or key concerned.</param>
 /// <param name="Why">What was found, as a sentence.</param>
-/// <param name="LastUsed">Null when it never was.</param>
+/// <param name="LastUsed">Null when it was never used.</param>
 internal sealed record AccessFinding(
     string Id,
     string? AccountId,

@@ -10,8 +10,8 @@ internal static class AccessReview
     /// <param name="Ids">Rows of the list.</param>
     internal sealed record Request(IReadOnlyList<string> Ids, [FormField("理由", Example = "例如：季度账号清理，已向各单位核实")] string Reason);
 
-    /// <param name="Done">How many were taken away.</param>
-    /// <param name="Kept">Each that stays, with the reason.</param>
+    /// <param name="Done">How many rows were withdrawn.</param>
+    /// <param name="Kept">Each row that was not withdrawn, with the reason.</param>
     internal sealed record Withdrawn(int Done, IReadOnlyList<string> Kept);
 
     private static readonly ListDefinition<AccessFinding, AccessFinding> Definition = new(

@@ -59,7 +59,7 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
                 found.Add(whole with { Why = $"{BeijingTime.InChinese(last)}离岗，岗位已自动失效" });
                 continue;
             }
-            // No last day ends an account that is joined to nobody, and a name is too little to end it by.
+            // An account that is linked to no person is not ended by a last day, and a matching name is too little evidence to end it, so it is only reported.
             if (person is null && his.Exists(post => post.EnterpriseId is null) && leavers[UserInput.NameKey(account.DisplayName)].ToList() is [var gone, ..])
                 found.Add(whole with { Why = $"档案中的同名人员已于{BeijingTime.InChinese(gone)}离岗；这个账号没有关联档案，仍然可以登录，请核实是否同一人" });
             if (his.Count > 0 && Unused(account, his[0], used) is var (unused, since))
@@ -111,7 +111,8 @@ internal sealed class FindDoubtfulAccess(SignInDb db, RegistryDb registry)
             : null;
     }
 
-    // A post does not say for which contractor its holder works. It goes by a name that it bears, else by who maintained the devices when it began.
+    // A post does not say for which contractor its holder works. The contractor is inferred from a name in the post or account, otherwise from who maintained
+    // the devices when the post began.
     private Entry? EndedContract(Post post, Account account, List<Entry> contracts)
     {
         var said = UserInput.NameKey($"{post.OrganisationName}{post.Title}{account.DisplayName}");

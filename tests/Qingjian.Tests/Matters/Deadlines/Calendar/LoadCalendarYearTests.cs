@@ -17,11 +17,12 @@ using Xunit;
 
 namespace Qingjian.Tests.Matters.Deadlines.Calendar;
 
-/// <summary>A year is loaded while a case waits for it: its deadline is worked out again in the same act, and what it was stays visible.</summary>
+/// <summary>A year is loaded while a case waits for it: the case's deadline is recalculated in the same action, and the earlier deadline stays
+/// visible.</summary>
 [Drives(typeof(LoadCalendarYear))]
 public abstract class LoadCalendarYearTests(HostFixture host)
 {
-    /// <summary>A house of the time before the notice for 2027.</summary>
+    /// <summary>An installation from before the notice for 2027.</summary>
     public abstract class EarlierHost(StorageKind store) : HostFixture(store)
     {
         protected override IEnumerable<KeyValuePair<string, string?>> Settings => [new("Storage:LawFolder", LawFolder())];
@@ -136,7 +137,7 @@ public abstract class LoadCalendarYearTests(HostFixture host)
         shown["days"]!.AsArray().Single(d => d!["date"]!.GetValue<string>() == "2027-01-14")!["workday"]!.GetValue<bool>().ShouldBeFalse();
         await host.DeliverEvents();
 
-        // Inbox items that an earlier build counted differently follow without an act on the case.
+        // Inbox entries that an earlier build calculated differently are updated without an action on the case.
         await using (var scope = host.Services.AsSystem())
         {
             var entries = scope.ServiceProvider.GetRequiredService<PlatformDb>().Set<TurnRow>().Where(row => row.ObjectId == story.Case && row.DueAt != null);

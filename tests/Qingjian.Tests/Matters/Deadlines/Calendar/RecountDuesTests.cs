@@ -20,7 +20,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Matters.Deadlines.Calendar;
 
-/// <summary>Bare things begin on Wednesday, 18 November 2026.</summary>
+/// <summary>Bare entities are created on Wednesday, 18 November 2026.</summary>
 [Drives(typeof(RecountDues), typeof(ExtendComplaint))]
 public abstract class RecountDuesTests(HostFixture host)
 {

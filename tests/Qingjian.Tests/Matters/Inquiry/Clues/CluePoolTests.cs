@@ -401,7 +401,7 @@ public abstract class CluePoolTests(HostFixture host)
         File.Move(stored + ".away", stored);
         await asker.Take(at, "receive").Done();
 
-        // A bureau outside the house answers by letter, and whoever asked enters it.
+        // A bureau outside this installation answers by letter, and the requester enters the answer.
         foreach (var end in new[] { "decline", "withdraw" })
         {
             var outside = (await asker.PostAsJsonAsync("/api/assist-requests", wanted with { helper = "西安市生态环境局" }).Done()).Id();

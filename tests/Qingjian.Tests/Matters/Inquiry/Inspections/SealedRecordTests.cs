@@ -430,7 +430,7 @@ public abstract class SealedRecordTests(HostFixture host)
         ).ShouldBe("task-beyond-joining");
     }
 
-    // Acts, with the beginning of what stands in the way.
+    // The next actions, each with the beginning of the reason that blocks it.
     private static async Task<IEnumerable<string>> Next(HttpClient client, string path) =>
         (await client.GetFromJsonAsync<JsonElement>(path))
             .GetProperty("next")

@@ -8,7 +8,7 @@ using GatewayHosts = Qingjian.Tests.Monitoring.Ingestion.Gateway.GatewayHosts;
 
 namespace Qingjian.Tests.Matters.Inquiry.OffSite;
 
-/// <summary>非现场检查: judged by what the house and the enterprise can show; a suspicion becomes a clue, which brings a visit.</summary>
+/// <summary>非现场检查: judged by what the program and the enterprise can show; a suspicion becomes a clue, which brings a visit.</summary>
 [Drives(typeof(CheckRemotely), typeof(ConcludeRemote), typeof(TakeRemote), typeof(AskForMaterial), typeof(GiveMaterial))]
 public abstract class OffSiteTests(HostFixture host)
 {

@@ -16,7 +16,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Monitoring.Checking.AlarmConditions;
 
-/// <summary>Alarm conditions from the form to the duty board, through HTTP, on both stores.</summary>
+/// <summary>Alarm conditions from the form to the board of the 24-hour watch, through HTTP, on both stores.</summary>
 [Drives(typeof(KeepCondition), typeof(TryCondition))]
 public abstract class AlarmConditionTests(HostFixture host)
 {
@@ -148,7 +148,7 @@ public abstract class AlarmConditionTests(HostFixture host)
         await db.Commit(audit, default);
         await host.DeliverEvents();
         (await facts.Where(row => row.ToldAt == null).ExecuteDeleteAsync()).ShouldBe(oneFails ? 1 : 0);
-        // As after a crash between the listener's commit and the note that it has heard.
+        // As after a crash between the event handler's commit and the note that the event was handled.
         await facts.ExecuteUpdateAsync(set =>
             set.SetProperty(row => row.ToldAt, (DateTimeOffset?)null).SetProperty(row => row.NextAt, (DateTimeOffset?)null).SetProperty(row => row.Attempts, 0)
         );

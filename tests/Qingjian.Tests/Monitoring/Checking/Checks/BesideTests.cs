@@ -16,8 +16,8 @@ using Xunit;
 
 namespace Qingjian.Tests.Monitoring.Checking.Checks;
 
-/// <summary>Patterns that need more than hours: electricity, parameters and doors told by the logger, silences, laboratory results. Each through the night's
-/// run.</summary>
+/// <summary>Patterns that need more than hourly values: electricity, parameters and door openings reported by the logger, silences, laboratory results. Each
+/// through the nightly run.</summary>
 public abstract class BesideTests(HostFixture host)
 {
     private static readonly DateOnly Day = new(2026, 11, 17);

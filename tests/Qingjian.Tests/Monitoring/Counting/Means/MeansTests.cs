@@ -11,7 +11,7 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Tests.Monitoring.Counting.Means;
 
-/// <summary>Means that the house works out beside the sent ones, kept apart and kept when they change.</summary>
+/// <summary>Means that the program calculates beside the sent ones, stored separately and retained when they change.</summary>
 public abstract class MeansTests(HostFixture host)
 {
     private static async Task<List<JsonElement>> Points(HttpClient client, SupervisionScene scene, string kind, string factor)

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Monitoring.Counting.Transmission;
 
-/// <summary>What the house says of an interval without values: the first thing that explains it.</summary>
+/// <summary>The cause that the program gives for an interval without values: the first that explains it.</summary>
 public class GapCauseTests
 {
     private static readonly GapEvidence Nothing = new(true, true, null, 0, null, 0, 0);

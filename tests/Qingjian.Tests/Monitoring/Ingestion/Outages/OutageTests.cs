@@ -16,7 +16,7 @@ using Loggers = Qingjian.Tests.Monitoring.Ingestion.Gateway.GatewayHosts;
 
 namespace Qingjian.Tests.Monitoring.Ingestion.Outages;
 
-/// <summary>One day of a house with three loggers: silence belongs to the whole house, so it is one story.</summary>
+/// <summary>One day of an installation with three loggers: silence concerns the whole installation, so it is one story.</summary>
 [Drives(typeof(RuleOnOutage))]
 public abstract class OutageTests(HostFixture host)
 {

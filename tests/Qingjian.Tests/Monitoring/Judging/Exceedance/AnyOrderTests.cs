@@ -16,7 +16,7 @@ namespace Qingjian.Tests.Monitoring.Judging.Exceedance;
 /// <summary>Same data, same result: through the store, the judging of arrivals, marks and the close of a day.</summary>
 public abstract class AnyOrderTests(HostFixture host, int rounds)
 {
-    // The same days in every run; the long campaign lives through days nobody has seen.
+    // The same days in every run; the long campaign plays days that nobody has seen.
     private static Config Rounds(int rounds) =>
         Campaign.IsLong ? Config.QuickThrowOnFailure.WithMaxTest(rounds) : Config.QuickThrowOnFailure.WithMaxTest(rounds).WithReplay(212, 2025);
 

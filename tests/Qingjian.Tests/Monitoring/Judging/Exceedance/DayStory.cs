@@ -81,10 +81,10 @@ internal sealed partial class DayStory
         );
     }
 
-    /// <summary>Lives the day in order of the packets, marks before them, closed at the end.</summary>
+    /// <summary>Plays the day in order of the packets, marks before them, closed at the end.</summary>
     public Task<SupervisionScene> InOrder(HostFixture host) => Live(host, [.. packets.OrderBy(packet => packet.Qn)], 0, 1, int.MaxValue);
 
-    /// <summary>Lives it in an order drawn from a number: some packets twice, judged between, closed and marked at any time.</summary>
+    /// <summary>Plays the day in an order drawn from a seed: some packets twice, judged between, closed and marked at any time.</summary>
     public Task<SupervisionScene> InAnyOrder(HostFixture host, int seed)
     {
         var chance = new Random(seed);
@@ -116,7 +116,7 @@ internal sealed partial class DayStory
         return scene;
     }
 
-    // The day is open again, whatever was lived before in this house.
+    // The day is open again, whatever was played before in this installation.
     private static Task<int> Open(SupervisionScene scene) => OpenAfter(scene, Day.AddDays(-1));
 
     internal static Task<int> OpenAfter(SupervisionScene scene, DateOnly closed) =>
@@ -150,7 +150,7 @@ internal sealed partial class DayStory
         await scene.Host.DeliverEvents();
     }
 
-    /// <summary>Everything the house says of the day: packed rows, verdicts as judged from the store with all their bytes, records that stand. Names of outlet
+    /// <summary>All the program's results for the day: packed rows, verdicts as judged from the store with all their bytes, records in force. Names of outlet
     /// and logger and the numbers of raw packets, which count arrivals, are left out.</summary>
     public static Task<List<string>> Said(SupervisionScene scene) => Said(scene, Day);
 

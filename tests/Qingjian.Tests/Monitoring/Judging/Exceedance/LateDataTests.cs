@@ -11,8 +11,8 @@ using ReadingChange = Qingjian.Monitoring.Contract.ReadingChange;
 
 namespace Qingjian.Tests.Monitoring.Judging.Exceedance;
 
-/// <summary>Data that come after their day was closed, or correct it, leave the house saying what it would have said had they come in time: of their own day,
-/// and of every later day that reckons with them (articles 10 to 12 of Order No. 10, memory; whether an outlet was connected).</summary>
+/// <summary>Data that come after their day was closed, or correct it, leave the program with the results it would have had if they had come in time: for their
+/// own day, and for every later day that depends on them (articles 10 to 12 of Order No. 10, memory; whether an outlet was connected).</summary>
 public abstract class LateDataTests(HostFixture host, int rounds)
 {
     private static readonly DateOnly First = new(2026, 11, 12),

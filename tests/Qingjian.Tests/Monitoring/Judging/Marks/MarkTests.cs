@@ -12,7 +12,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Monitoring.Judging.Marks;
 
-/// <summary>From a mark on the desk or by a plant's own system to what it does in judging, through HTTP. A cement kiln under notice 21 of 2022.</summary>
+/// <summary>From a mark entered by hand or by a plant's own system to its effect on judging, through HTTP. A cement kiln under notice 21 of 2022.</summary>
 [Drives(typeof(AcceptMark), typeof(ChangeMark), typeof(RefuseMark))]
 public abstract class MarkTests(HostFixture host)
 {

@@ -16,7 +16,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Monitoring.Supervision.DutyDesk;
 
-/// <summary>Roster, alarms and handover of the desk, through HTTP.</summary>
+/// <summary>Roster, alarms and handover of the 24-hour watch, through HTTP.</summary>
 [Drives(typeof(AnswerAlarm), typeof(HandOver), typeof(RosterActions))]
 public abstract class DutyDeskTests(HostFixture host)
 {

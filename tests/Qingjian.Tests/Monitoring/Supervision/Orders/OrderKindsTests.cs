@@ -13,7 +13,7 @@ using Xunit;
 
 namespace Qingjian.Tests.Monitoring.Supervision.Orders;
 
-/// <summary>事前预警, 事中调度 and 事后处理 from facts that other parts tell, through HTTP.</summary>
+/// <summary>事前预警, 事中调度 and 事后处理 from events that other parts publish, through HTTP.</summary>
 [Drives(typeof(AcceptOrder), typeof(AnswerOrder), typeof(ReceiveOrder), typeof(UrgeCheck), typeof(UrgeOrder))]
 public abstract class OrderKindsTests(HostFixture host)
 {

@@ -20,7 +20,7 @@ using PeriodKind = Qingjian.Monitoring.Contract.PeriodKind;
 
 namespace Qingjian.Tests.Monitoring.Supervision.Orders;
 
-/// <summary>For every trigger of the supervision rules the fact behind it, from data or marks to the order: who adds a trigger adds its scene.</summary>
+/// <summary>For every trigger of the supervision rules the event behind it, from data or marks to the order: whoever adds a trigger adds its scene.</summary>
 internal static class TellerScenes
 {
     private static readonly DateTimeOffset Tenth = At(10, 0);

@@ -2,7 +2,7 @@
 import TickRecord from '@/ui/TickRecord.vue'
 import type { CaseFileView } from '../ordinary/case'
 
-/** The ticks of acts on the case itself: its reviews, a deferral, a revocation. Those of a side track stand on its page. */
+/** The ticks of actions on the case itself: its reviews, a deferral, a revocation. Those of a sub-procedure are shown on its page. */
 defineProps<{ file: CaseFileView }>()
 </script>
 

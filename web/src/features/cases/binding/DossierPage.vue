@@ -11,7 +11,7 @@ import { useStamps } from '@/ui/useStamps'
 import { minuteText, plainText } from '@/ui/words'
 import DossierButton from './DossierButton.vue'
 
-/** What lies in the file of a case, in the order of binding, beside its time line held against the evidence log. */
+/** The contents of a case file, in the order of binding, beside the case's history checked against the evidence log. */
 const id = usePage().param('id')
 const load = useLoad(() => get(`/api/cases/${id}/dossier/contents`))
 const stamps = useStamps(() => load.data.value?.items.flatMap(item => item.paperId ?? []) ?? [])

@@ -22,7 +22,7 @@ export function spansOf({ inEffectAt, endsOn, endedOn, warnOn, tests }: Seizure)
   ]
 }
 
-/** Each thing of the list is asked for its seal. */
+/** The form asks for the seal of each item on the list. */
 export function seizeAsking({ id, things, approvedAt }: Seizure): Asking {
   const adds = things.map((thing, at) => ownField(`seal${at}`, `封条编号：${thing.name}${thing.quantity}`, 'text'))
   return {

@@ -69,7 +69,7 @@ async function finish() {
   if (path) await router.push(path)
 }
 
-// An act that moves the case and a side track at once stands in the time line of both.
+// An action that changes the case and a sub-procedure at once is in the history of both.
 const steps = computed(() => [...new Map(load.data.value?.steps.map(step => [`${step.at} ${step.title}`, step])).values()])
 const entries = computed(() =>
   steps.value.map((step, at) => ({
@@ -83,7 +83,7 @@ const entries = computed(() =>
   })),
 )
 
-// After an act the page still shows the old version for a moment. A press waits for the new one, or its form would begin from the old.
+// After an action the page still shows the old version for a moment. A press waits for the new one, or its form would begin from the old.
 const stale = computed(() => load.loading.value || choices.loading.value)
 let waiting: Offer | undefined
 watch(stale, () => { if (waiting) take(waiting) }, { flush: 'post' })

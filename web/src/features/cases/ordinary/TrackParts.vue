@@ -13,7 +13,7 @@ import EvidenceTable from './EvidenceTable.vue'
 import { paperAsking } from './paperAsking'
 import PaperTable from './PaperTable.vue'
 
-/** On the page of a side track: its case with the facts and evidence that an approval rests on, its papers with their service, and its clocks. */
+/** On the page of a sub-procedure: its case with the facts and evidence that an approval rests on, its papers with their service, and its deadlines. */
 const props = defineProps<{ track: { id: string, caseId: string, caseNumber: string, version: number } }>()
 const emit = defineEmits<{ done: [] }>()
 const load = useLoad(() => get(`/api/cases/${props.track.caseId}/tracks/${props.track.id}`))

@@ -15,7 +15,7 @@ import { violationOf, type Violation } from './violations'
 
 type RouteOf<Path> = Path extends `/api/cases/{id}/${infer Route}` ? Route : never
 
-/** The acts whose route is not their name. */
+/** The actions whose route is not their name. */
 const routesIn = (state: CaseFileView['case']['state']): Partial<Record<string, RouteOf<keyof paths>>> => ({
   addEvidence: 'evidence', recordFacts: 'facts', recordReinspection: 'reinspection', passReview: 'review', issueNotice: 'notice', recordStatement: 'statement',
   waiveStatement: 'waiver', requestHearing: 'hearing-request', noticeHearing: 'hearing/notice', recordHearing: 'hearing/record', applyToCourt: 'court',
@@ -24,10 +24,10 @@ const routesIn = (state: CaseFileView['case']['state']): Partial<Record<string, 
   returnToInvestigation: state === 'underReview' ? 'review/return' : state === 'legalReview' ? 'legal-review/return' : 'return',
 })
 
-/** An act on the case, with the violation or the piece of evidence that it is done for. */
+/** An action on the case, with the violation or the piece of evidence that it is taken for. */
 type Act = NextAct & { violation?: number, evidenceId?: string }
 
-/** The form of an act on a case; none where the act has a page part of its own. */
+/** The form of an action on a case; none where the action has a page part of its own. */
 export function askingOf(next: Act, view: CaseFileView, offered: Choices): Asking | undefined {
   const { act, asks, word, previewPath } = next
   const path = pathOf(`/api/cases/${view.case.id}`, routesIn(view.case.state)[act] ?? act)

@@ -2,24 +2,24 @@ import type { Component, InjectionKey } from 'vue'
 import type { Asking } from '@/ui/asked'
 import type { CaseFileView } from './case'
 
-/** What the page knows of the form of an act, beyond what the server describes. */
+/** What the page knows of the form of an action, beyond what the server describes. */
 export type Known = Partial<Asking>
 
 /** What a neighbouring feature adds to the page of a case, as the default export of its `onCase.ts`. */
 export interface OnCase {
-  /** Acts on the case by which a side track begins: offered with the side tracks, not among the next steps. */
+  /** Actions on the case that begin a sub-procedure: offered with the sub-procedures, not among the next steps. */
   begins?: readonly string[]
   /** Those of them that the case itself calls for once they can be taken: then among the next steps too. */
   prompts?: readonly string[]
-  /** Acts on the case that are rarely taken: offered as links. */
+  /** Actions on the case that are rarely taken: offered as links. */
   aside?: readonly string[]
   /** What the file adds to the generated forms, by act. */
   asks?: Readonly<Record<string, (file: CaseFileView) => Known>>
-  /** Forms of acts that `[Asks]` cannot describe, by act. Each takes `file` and `v-model:open`, and says `done`. */
+  /** Forms of actions that `[FormField]` cannot describe, by action. Each takes `file` and `v-model:open`, and emits `done`. */
   forms?: Readonly<Record<string, Component>>
   /** Lines among the next steps, for what is done elsewhere. Each takes `file`. */
   steps?: readonly Component[]
-  /** Acts that open another thing, on whose page the work goes on: each finds its address, by the id of the case. */
+  /** Actions that open another entity, on whose page the work goes on: each finds that page's address by the id of the case. */
   leads?: Readonly<Record<string, (id: string) => Promise<string | undefined>>>
   /** Cards below the first screen, lowest `order` first. Each takes `file`, says `done`, and draws nothing where it has nothing to say. */
   cards?: readonly { order: number, card: Component }[]

@@ -6,10 +6,10 @@ import { onlyHearingLeft, type CaseFileView, type Choices, type PaperRow } from 
 import { namesOf } from './people'
 import { ofOneViolation, several, titled } from './violations'
 
-/** An act that the server offers on the case, one of its papers or a piece of its evidence. */
+/** An action that the server offers on the case, one of its papers or a piece of its evidence. */
 export interface Offer extends NextAct { key: string, paper?: PaperRow, evidenceId?: string, /** Number of the one it is done for. */ violation?: number }
 
-/** What is rarely done, and what only answers somebody else's act: as links below. */
+/** Actions that are rarely taken, or only answer somebody else's action: shown as links below. */
 const aside = new Set([
   'revokeFiling', 'suspend', 'terminate', 'returnToInvestigation', 'requestExtension', 'decideNoPenalty', 'recordStatement', 'waiveStatement', 'requestHearing',
   'excludeEvidence', 'requestVisit', 'requestRecusal', 'replaceOfficer', 'pauseDecision', 'nameAgent', 'addViolation', 'correctParty',
@@ -31,7 +31,7 @@ const unneeded = (act: string, file: CaseFileView) =>
   || (['discuss', 'submitToLegalReview'].includes(act) && file.case.state !== 'collective' && !file.goal?.lacks.some(lack => lack.act === act))
 const forOthers = (act: string, file: CaseFileView) => !!file.goal?.lacks.some(lack => lack.act === act && lack.forOthers)
 
-/** Of several violations only the next that lacks the act is offered here; the others have their buttons in the list of violations. */
+/** Of several violations only the next that still needs the action is offered here; the others have their buttons in the list of violations. */
 function offered(next: NextAct, file: CaseFileView): Offer[] {
   if (next.act === 'waiveStatement' && onlyHearingLeft(file.case.defence)) return [{ ...next, key: next.act, word: '放弃听证' }]
   if (!ofOneViolation.has(next.act) || !several(file)) return [{ ...next, key: next.act }]
@@ -68,7 +68,7 @@ export function stepsOf(file: CaseFileView): Steps {
   wanted.unshift('recordRefund')
   // What the party said to a demand is looked into before more is asked of it.
   wanted.unshift('answerObjection')
-  // An answer to a request for more time is somebody's turn.
+  // A request for more time is waiting for somebody's answer.
   if (file.case.extension?.answer === null) wanted.unshift('extendDecision')
   if (file.recusal?.granted === null) wanted.unshift('decideRecusal')
   if (file.partyChange) wanted.unshift('approvePartyChange')
@@ -89,11 +89,11 @@ const isAside = (offer: Offer, file: CaseFileView) =>
   aside.has(offer.act) || (file.goal?.act === 'endByTransfer' && !offer.paper) || tooEarly(offer.act, file) || forOthers(offer.act, file)
   || unneeded(offer.act, file) || (['extendDecision', 'refuseExtension'].includes(offer.act) && file.case.extension?.answer !== null)
 
-/** Side tracks that wait for somebody: the reader's own first, then the nearest end. */
+/** Sub-procedures that wait for somebody: the reader's own first, then by the nearest deadline. */
 export const waitingTracks = (file: CaseFileView) =>
   file.tracks.filter(track => track.step).sort((one, other) => Number(other.mine) - Number(one.mine) || (one.dueAt ?? '9').localeCompare(other.dueAt ?? '9'))
 
-/** What follows an act of somebody who has nothing more to do. */
+/** What follows the action of a user who has nothing more to do. */
 export function thenOf({ lacks: [lack], by, word }: NonNullable<CaseFileView['goal']>, file?: CaseFileView): string {
   if (!lack) return `接下来由${namesOf(by, file)}${word}。`
   return lack.by ? `接下来由${namesOf(lack.by, file)}${lack.what}。` : lack.on ? `接下来等${dayText(lack.on)}${lack.what}。` : ''

@@ -13,7 +13,7 @@ const methods: Record<Schemas['ServiceMethod'], string> = {
 }
 const nameOf = (paper: PaperRow) => `${paper.title} ${paper.number ?? ''}`
 
-/** The form of an act on a paper; `owner` is the address of its case, or of its penalty on the spot. */
+/** The form of an action on a paper; `owner` is the address of its case, or of its penalty on the spot. */
 export function paperAsking({ act }: NextAct, owner: string, paper: PaperRow, papers: readonly PaperRow[], party?: Party): Asking {
   const at = `${owner}/papers/${paper.id}`
   if (act === 'proveService') {

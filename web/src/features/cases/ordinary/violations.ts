@@ -4,7 +4,7 @@ import { rangeText } from './range'
 
 export type Violation = Schemas['Violation']
 
-/** Acts that are done for one violation of a case. */
+/** Actions that are taken for one violation of a case. */
 export const ofOneViolation = new Set(['recordFacts', 'chooseBasis', 'assessFine', 'claimGround', 'dropGround', 'dropViolation'])
 
 export const several = (file: CaseFileView) => file.violations.length > 1

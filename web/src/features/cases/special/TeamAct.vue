@@ -7,7 +7,7 @@ import FormField from '@/ui/FormField.vue'
 import { act } from '@/ui/say'
 import { plainText, today } from '@/ui/words'
 
-/** The acts of a team that name a person. */
+/** The actions of a team that name a person. */
 const props = defineProps<{ special: RowOf<'/api/special-cases'>, name: string }>()
 const open = defineModel<boolean>('open', { required: true })
 const emit = defineEmits<{ done: [] }>()

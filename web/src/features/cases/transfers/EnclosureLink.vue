@@ -2,7 +2,7 @@
 import type { Schemas } from '@/api/served'
 import { plainText } from '@/ui/words'
 
-/** One thing that goes with a transfer, opened through the transfer. */
+/** One enclosure of a transfer, opened through the transfer. */
 defineProps<{ path: string, item: Schemas['Enclosure'] }>()
 </script>
 

@@ -8,7 +8,7 @@ import LoadState from '@/ui/LoadState.vue'
 import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
 
-/** One row as the platform gets it. What the house has nothing for can be given here. */
+/** One row as the platform gets it. Values that this program lacks can be entered here. */
 const props = defineProps<{ id: string }>()
 const load = useLoad(() => get(`/api/upward-rows/${props.id}`))
 const chosen = shallowRef<Schemas['ReadUpwardRowsCell']>()

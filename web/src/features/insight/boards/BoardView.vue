@@ -17,7 +17,7 @@ import BoardPiece from './BoardPiece.vue'
 import ScheduleDialog from './ScheduleDialog.vue'
 import { periodOf, useBoards, type Board } from './board'
 
-/** A board within the area and the duties of whoever looks. The period that he chooses stands in the address. */
+/** A board within the area and the permissions of the viewer. The period that he chooses is kept in the address. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ named: [title: string], removed: [] }>()
 const [route, router, boards, divisions] = [useRoute(), useRouter(), useBoards(), useDivisions()]

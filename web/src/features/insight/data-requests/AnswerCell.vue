@@ -3,7 +3,7 @@ import type { Schemas } from '@/api/served'
 import { numberText, plainText } from '@/ui/words'
 import { countText } from './canvass'
 
-/** One answer. A number of the house opens its rows; a correction shows it beside its own. */
+/** One answer. A number that the program counted opens its rows; a correction shows that number beside its own. */
 defineProps<{ cell: Schemas['CanvassCell'] }>()
 </script>
 

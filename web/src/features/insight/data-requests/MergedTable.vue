@@ -8,7 +8,7 @@ import { numberText, plainText, shortText } from '@/ui/words'
 import AnswerCell from './AnswerCell.vue'
 import { countText, headOf, useTable } from './canvass'
 
-/** The answers as one table. What the house counted for an area that has not answered stands in brackets, and in no sum. */
+/** The answers as one table. What the program counted for an area that has not answered is shown in brackets, and is in no sum. */
 const props = defineProps<{ id: string }>()
 const load = useTable(props.id)
 const unconfirmed = (row: { counts: boolean, prefilled: readonly unknown[] }) => !row.counts && row.prefilled.some(Boolean)

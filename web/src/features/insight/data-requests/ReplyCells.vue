@@ -18,7 +18,7 @@ const row = computed(() => load.data.value?.rows.find(one => one.id === props.id
 
 const model = ref<{ cells: { text: string, reason: string }[] }>({ cells: [] })
 const counted = (at: number) => String(row.value?.prefilled[at]?.value ?? '')
-// What was typed stays; what was only confirmed follows the house.
+// A typed value stays; a value that was only confirmed follows the program's count.
 watch(version, async opened => {
   model.value.cells = []
   if (opened === undefined) return
@@ -31,7 +31,7 @@ watch(version, async opened => {
 })
 const differs = (at: number) => Boolean(row.value?.prefilled[at]) && halfWidth(model.value.cells[at]!.text).trim() !== counted(at)
 
-// Also after a refusal: the house may count otherwise by now.
+// Also after a refusal: the program's count may have changed by now.
 const save = () =>
   call('POST', `/api/canvass-replies/${props.id}/answer`, { version: version.value!, cells: model.value.cells }).finally(() => void load.reload())
 </script>

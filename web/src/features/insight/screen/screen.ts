@@ -9,7 +9,7 @@ export type Quality = Answer<'/api/screen/quality'>
 /** With the number that joins list and map. */
 export type Numbered = Matter & { number: number, fresh: boolean }
 
-/** What every block of the screen goes by: the division that is shown, the house's clock, and how far that is ahead of this machine's. */
+/** What every block of the screen goes by: the division that is shown, the server's clock, and how far that is ahead of this machine's. */
 export const viewKey: InjectionKey<{ division: Ref<string>, now: Ref<number>, ahead: Ref<number> }> = Symbol('screen')
 
 /** Whether a division code lies in another: 611002 in 611000. */

@@ -13,7 +13,7 @@ export interface Feed<T = unknown> {
 
 const AFTER_FAILURE = 10_000
 
-/** The next question waits for the last answer, so a slow house is never asked twice at once, and one timer is all that is held. */
+/** The next request waits for the last answer, so a slow server is never asked twice at once, and only one timer is held. */
 export function useFeed<T>(question: () => Promise<T>, every: number): Feed<T> {
   let timer: ReturnType<typeof setTimeout> | undefined
   let turn = 0

@@ -6,7 +6,7 @@ import { type Connection, publish, type Signal } from '@/ui/video/connection'
 import { deviceTrouble, microphone, release } from '@/ui/video/devices'
 import LivePlayer from '@/ui/video/LivePlayer.vue'
 
-/** The desk's side of a call that it has answered. Without a microphone it still sees and hears the officer. */
+/** The office's side of a call that it has answered. Without a microphone the office still sees and hears the officer. */
 const props = defineProps<{ taskId: string, id: string }>()
 const emit = defineEmits<{ left: [] }>()
 

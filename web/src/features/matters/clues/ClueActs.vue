@@ -10,7 +10,7 @@ import FormField from '@/ui/FormField.vue'
 import { plainText, today } from '@/ui/words'
 import type { ClueFileView } from './clue'
 
-/** The dialogs of the acts on a clue. */
+/** The dialogs of the actions on a clue. */
 const props = defineProps<{ clue: ClueFileView }>()
 const emit = defineEmits<{ done: [] }>()
 const act = defineModel<string>({ required: true })

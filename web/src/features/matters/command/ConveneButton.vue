@@ -14,7 +14,7 @@ import AttendeeFields from './AttendeeFields.vue'
 const props = defineProps<{ about?: { taskId?: string, emergencyId?: string }, topic?: string, size?: 'small' }>()
 const [session, router] = [useSession(), useRouter()]
 
-// A minute back: this machine's clock may be ahead of the house's.
+// A minute back: this machine's clock may be ahead of the server's.
 const blank = () => ({
   topic: props.topic?.slice(0, 100) ?? '', heldAt: isoText(Date.now() - 60_000), place: '指挥中心', people: [] as string[], others: '',
   enterpriseId: null as string | null,

@@ -15,10 +15,8 @@ async function taskFor({ clueId, since, enterpriseId, outletId, element, facts }
   return (await call('POST', `/api/clues/${id}/verify`, { version, opinion: '警情没有处置，派人现场核查。', joinTaskId: null })).taskId
 }
 
-/**
- * Takes the ordinary acts that are still due, each with its own checks and papers: clue, verification, triage, dispatch for today. Where one is
- * refused, the matter waits at that step, and the next try goes on from there.
- */
+/** Takes the ordinary actions that are still due, each with its own checks and papers: clue, verification, triage, dispatch for today. Where one is refused,
+ * the matter waits at that step, and the next try goes on from there. */
 export async function sendPair(errand: Errand, pair: Pair) {
   const id = errand.taskId ?? await taskFor(errand)
   const task = await get(`/api/tasks/${id}`)

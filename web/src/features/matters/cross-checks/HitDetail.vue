@@ -37,7 +37,7 @@ const points = computed<MapPoint[]>(() => {
         ...(around ?? []).map(one => ({ id: one.id, lon: one.longitude, lat: one.latitude, label: plainText(one.name), shape: 'dot' as const }))]
     : []
 })
-// The columns that the rule speaks of come first. One that only repeats the party leaves its room to the figures.
+// The columns that the rule speaks of come first. A column that only repeats the party leaves its space to the figures.
 const sheets = computed(() => (load.data.value?.sheets ?? []).map(sheet => {
   const { party, ruleText } = load.data.value!.thing
   const named = (at: number) => Number(ruleText.replace(/ /g, '').includes(sheet.headings[at]!.split('（')[0]!))

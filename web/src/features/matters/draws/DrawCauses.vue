@@ -9,7 +9,7 @@ import { act, confirmAct, sayDone } from '@/ui/say'
 import { DAY, dayText, plainText, toMillis } from '@/ui/words'
 import { picked, seemsShut, useSending, type OpenVisit, type Progress, type Shown } from './progress'
 
-/** What holds the visits of a draw up: one row and one act for each cause. */
+/** What holds the visits of a draw up: one row and one action for each cause. */
 const props = defineProps<{ id: string, version: number, progress: Progress, mayDispatch: boolean }>()
 const emit = defineEmits<{ done: [], show: [shown: Shown], sending: [now: boolean] }>()
 type Cause = Progress['causes'][number]

@@ -7,7 +7,7 @@ import { useLive } from '@/ui/useLive'
 import { useLoad } from '@/ui/useLoad'
 import { dayText, fullText, plainText, shortText } from '@/ui/words'
 
-/** 抽取凭证: what was fixed when the lists were sealed, what was drawn, and the time line. */
+/** 抽取凭证: what was fixed when the lists were sealed, what was drawn, and the history. */
 const props = defineProps<{ id: string }>()
 const emit = defineEmits<{ back: [] }>()
 const session = useSession()

@@ -9,7 +9,7 @@ import { useLoad } from '@/ui/useLoad'
 import { plainText } from '@/ui/words'
 import CorrectRow from './CorrectRow.vue'
 
-/** On the page of a thing from before this program: that it was imported, what its row said, and the ways to put a slip right. */
+/** On the page of an entity from before this program: that it was imported, what its row said, and the ways to correct an entry mistake. */
 const props = defineProps<{ id: string, /** Day of the import. */ on: string, /** The row is shown at once. */ whole?: boolean }>()
 const emit = defineEmits<{ done: [] }>()
 const router = useRouter()

@@ -7,7 +7,7 @@ import CorrectRow from './CorrectRow.vue'
 import DoubtfulFines from './DoubtfulFines.vue'
 import LeftDecisions from './LeftDecisions.vue'
 
-/** All that was imported from the time before this program. Each row opens its thing, where that lies among its like. */
+/** All that was imported from the time before this program. Each row opens its entity, among the others of its kind. */
 const session = useSession()
 const correcting = ref<string>()
 const doubtful = ref<{ reload: () => unknown }>()

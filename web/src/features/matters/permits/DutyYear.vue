@@ -10,7 +10,7 @@ import { DAY, dayName, plainText, toMillis } from '@/ui/words'
 import DueActs from './DueActs.vue'
 import { unsettled, type Due, type Gap } from './permit'
 
-/** The duties of a permit on a line of months, the urgent first. A row speaks of its most urgent day until another mark is clicked. */
+/** The obligations of a permit on a scale of months, the urgent first. A row describes its most urgent day until another mark is clicked. */
 const props = defineProps<{ permit: Schemas['ShowPermitView'], gaps: readonly Gap[] }>()
 const emit = defineEmits<{ report: [period: string], changed: [] }>()
 const session = useSession()

@@ -8,7 +8,7 @@ import { act as attempt, confirmAct } from '@/ui/say'
 import { plainText } from '@/ui/words'
 import { draftOf, headOf } from './drafts'
 
-/** One act on a problem from a list or a campaign: its form opens with the draft, and with the paper beside it. */
+/** One action on a problem from a list or a campaign: its form opens with the draft, and with the paper beside it. */
 const props = defineProps<{ id: string, act: string, word: string, primary?: boolean }>()
 const emit = defineEmits<{ done: [] }>()
 const file = shallowRef<Answer<'/api/problems/{id}'>>()

@@ -1,7 +1,7 @@
 import type { Filled } from '@/ui/asked'
 import { today } from '@/ui/words'
 
-/** What stands in the form of an act at first. Whoever signs reads and changes it; an addressee is never filled in for him. */
+/** The initial values in the form of an action. The signer reads and changes them; an addressee is never filled in for him. */
 export function draftOf(problem: { target: string, enterpriseId?: string | null, draftDemand?: string | null }, act: string): Filled {
   switch (act) {
     case 'assign': return { owner: problem.enterpriseId ? problem.target : '', demand: problem.draftDemand ?? '' }
@@ -13,7 +13,7 @@ export function draftOf(problem: { target: string, enterpriseId?: string | null,
   }
 }
 
-/** The act that carries out each proposal. */
+/** The action that carries out each proposal. */
 export const proposed: Readonly<Record<string, string>> = { 督办: 'urge', 约谈: 'summon', 移交: 'handOver' }
 
 export const isOpen = (state: string) => ['assigned', 'urged', 'summoned', 'handedOver'].includes(state)

@@ -15,7 +15,7 @@ export function newBottle() {
 /** The code as the server keeps it, from a whole label or from its letters. */
 export const bottleOf = (typed: string) => halfWidth(typed).replace(/[-\u2010-\u2014]/g, '').replace(/^QJ:B:/, '')
 
-/** Looks like a code of the house and is none. A bureau's own codes, which are of other lengths or hold 0 or 1, are not doubted. */
+/** Whether a code looks like one of this program's but is not. A bureau's own codes, which are of other lengths or hold 0 or 1, are not doubted. */
 export const isMistyped = (code: string) =>
   code.length === length && [...code].every(sign => signs.includes(sign)) && checkOf(code.slice(0, -1)) !== code.slice(-1)
 

@@ -12,7 +12,7 @@ import { useLoad } from '@/ui/useLoad'
 const props = defineProps<{
   /** Without it the form asks for one. */
   source?: { id: string, name: string, lists: readonly { exemptsFromVisit: boolean }[] }
-  /** What it discharges, where that is one thing. */
+  /** What the source discharges, where that is a single element. */
   element?: string
   /** Code of the matter that is chosen at first. */
   matter?: string

@@ -12,7 +12,7 @@ import { plainText, today } from '@/ui/words'
 import DispatchForm from './DispatchForm.vue'
 import { priorities, type TaskFileView } from './task'
 
-/** The dialogs of the acts on a task. */
+/** The dialogs of the actions on a task. */
 const props = defineProps<{ task: TaskFileView, /** Chosen already, in the calendar. */ chosen?: { lead: string, second?: string, visitOn: string } }>()
 const emit = defineEmits<{ done: [] }>()
 const act = defineModel<string>({ required: true })
@@ -51,7 +51,7 @@ const version = () => props.task.version
 const because = () => ({ reason: words.value.reason, version: version() })
 const remarked = () => ({ remark: words.value.reason || null, version: version() })
 
-/** Acts that ask for a word only. */
+/** Actions that ask only for a short text. */
 const reasons: Record<string, { title: string, verb: string, label: string, next?: string, optional?: boolean, save: () => Promise<unknown> }> = {
   dismiss: { title: '撤销任务', verb: '撤销', label: '理由', next: '任务结束，线索回到“已核实”。', save: () => call('POST', `${at()}/dismiss`, because()) },
   return: { title: '退回任务', verb: '退回', label: '退回理由', next: '退给派发单位重新安排。', save: () => call('POST', `${at()}/return`, because()) },

@@ -60,7 +60,7 @@ watch(load.data, task => {
     void router.replace({ path: page.route.path })
   }
 }, { flush: 'post' })
-/** Acts whose form the server describes. */
+/** Actions whose form the server describes. */
 const described: Record<string, { word: string, next: string }> = {
   merge: { word: '并入其他任务', next: '那个任务随这次检查一起办，不再另外派人。' }, outreach: { word: '登记普法', next: '计入普法人次。' },
   noteVisit: { word: '登记检查码、联合检查', next: '计入联合检查率，录入外部系统时带上。' },

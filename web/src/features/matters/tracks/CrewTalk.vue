@@ -17,7 +17,7 @@ const emit = defineEmits<{ done: [] }>()
 
 const session = useSession()
 const setting = ref(false)
-/** What the house handed out last, with a line in the log: a link that the person follows himself. */
+/** The link that the server handed out last, with an entry in the log; the person follows it himself. */
 const handed = ref<{ href: string, word: string }>()
 const list = ref<HTMLElement>()
 const text = ref('')

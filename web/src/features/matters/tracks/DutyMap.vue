@@ -22,7 +22,7 @@ import TrackMap from './TrackMap.vue'
 
 const watches = useSession().may('watchCrews')
 
-// Ages are counted by the house's clock, whatever this machine's says.
+// Ages are counted by the server's clock, whatever this machine's says.
 const load = useLoad(async () => {
   const answer = await get('/api/outings')
   return { ...answer, ahead: toMillis(answer.now) - Date.now() }
@@ -43,7 +43,7 @@ const talk = useLoad(async () => (chosen.value ? (await get(`/api/tasks/${chosen
 const track = useLoad(async () => (chosen.value && watches ? await get(`/api/tasks/${chosenId.value}/track`) : null), false)
 const tracks = computed(() => track.data.value?.tracks ?? [])
 useLive('outings', () => void talk.reload(), 1000)
-// Each look at places is a line in the trail.
+// Each viewing of positions is recorded in the audit log.
 useLive(['outings', 'tasks'], () => void Promise.all([load.reload(), track.reload()]), 10_000)
 
 const look = ref('')
@@ -71,7 +71,7 @@ const points = computed((): MapPoint[] => [
   ...waiting.value.flatMap(({ id, target, site, state }) => (site
     ? [{ id, lon: site.longitude, lat: site.latitude, label: target, sign: '派', ...words.TaskState[state] }]
     : [])),
-  // Where somebody is who has no task, the house does not know.
+  // The program does not know the position of somebody who has no task.
   ...(board.data.value?.units ?? []).flatMap(({ id, name, division, free }) => {
     const middle = regions.data.value?.find(region => region.code === division)?.middle
     const word = `${free.length} 人可派，画在辖区中间`

@@ -14,7 +14,7 @@ const selected = defineModel<string>('selected')
 const look = defineModel<string>('look', { default: '' })
 
 const bases = useLoad(() => get('/api/base-maps'))
-// Tiles may come from outside the house and would tell where one looks: they are asked for by a click.
+// Tiles may come from an outside server and would tell it where the user looks: they are loaded only after a click.
 const tiled = ref(false)
 const lines = computed(() => linesOf(props.tracks))
 const marks = computed(() => marksOf(props.tracks))

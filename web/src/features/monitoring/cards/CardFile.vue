@@ -20,7 +20,7 @@ const id = page.param('id')
 const load = useLoad(() => get(`/api/cards/${id}`))
 useLive('cards', () => void load.reload())
 
-/** Address of each act, and what it brings about, for its dialog. */
+/** Address of each action, and its effect, for its dialog. */
 const kinds: Record<string, { path: 'approve' | 'drop' | 'order-correction' | 'publish' | 'verify', brings: string }> = {
   approve: { path: 'approve', brings: '审定后可以公布和责令整改。' },
   drop: { path: 'drop', brings: '写明不列入的理由，记入办理记录。' },

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { numberText, shortText } from '@/ui/words'
 import type { MeanPoint } from './series'
 
-/** 计算值: what the house works out from shorter values, where the logger sent nothing or something else. */
+/** 计算值: what the program calculates from values of shorter periods, where the logger sent nothing or something else. */
 const props = defineProps<{ points: MeanPoint[], countOf: string, unit: string }>()
 const told = computed(() => props.points.filter(point => point.differs || point.sent === null || !point.valid))
 const shown = computed(() => told.value.slice(0, 24))

@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { plainText } from '@/ui/words'
 import type { Content } from './ruleContent'
 
-/** A part of a law file as people read it: like things in a table, different ones below each other. */
+/** A part of a law file as people read it: similar items in a table, different ones below each other. */
 const props = defineProps<{ value: Content }>()
 
 const partsOf = (value: Content) => (typeof value === 'string' || Array.isArray(value) ? undefined : value.parts)
@@ -11,7 +11,7 @@ const holdsTable = (value: Content): boolean => Array.isArray(value) && value.le
 const isEmpty = (value: Content) => value === '' || value === '无' || (Array.isArray(value) && value.length === 0)
 const list = computed(() => (Array.isArray(props.value) ? props.value : undefined))
 const rows = computed(() => (list.value?.length && list.value.every(partsOf) ? list.value.map(one => new Map(partsOf(one))) : undefined))
-// Things that hold long tables themselves stand below each other, each with the whole width.
+// Items that hold long tables themselves are shown below each other, each with the whole width.
 const stacked = computed(() => rows.value?.some(row => [...row.values()].some(holdsTable)))
 // Columns that no row fills are left out.
 const columns = computed(() => [...new Set(rows.value?.flatMap(row => [...row].filter(([, cell]) => !isEmpty(cell)).map(([name]) => name)))])

@@ -7,7 +7,7 @@ export const isThing = (value: unknown): value is Thing => typeof value === 'obj
 /** Whether a text has an English word. Units, formulas and numbers of standards have none. */
 export const hasEnglish = (text: string) => /[a-z]{4}|^[a-z]{3}\b(?!\/)/.test(text) && !/^(#|pp[mb]$)/.test(text)
 
-/** Fields by which only the program finds a thing, or that say again what stands beside them in Chinese. Where they are English they are not shown. */
+/** Fields that only the program uses to find an item, or that repeat what stands beside them in Chinese. Where they are English they are not shown. */
 const forTheProgram = new Set([
   'code', 'id', 'key', 'note', 'same_as', 'setting', 'acts', 'refusals', 'dataset', 'forecast', 'where', 'verdict', 'named_by', 'formula',
   'paths', 'supplements', 'standing',

@@ -22,7 +22,8 @@ const columns: Column<AuditRow>[] = [
 const spans = { 1: '今天', 7: '近7天', 30: '近30天', 365: '近一年', 0: '全部（较慢）' }
 const list = ref<{ filter: Record<string, string | undefined> }>()
 
-/** Shows the records that share something with one, and nothing else is asked. One thing has an index of its own, so all its days are quick. */
+/** Shows the records that share a value with one record, and clears the other filters. There is an index by entity, so all days of one entity are quick to
+ * read. */
 function narrow(to: Record<string, string>, close: () => void) {
   const filter = list.value!.filter
   Object.assign(filter, { q: '', person: '', objectType: '', objectId: '', kind: '' }, to.objectId && { days: '0', from: '', to: '' }, to)

@@ -18,7 +18,7 @@ import { gatherUploads, heldBack } from '@/ui/uploads'
 import { plainText, shortText } from '@/ui/words'
 import { useCorrection, type Field } from './useCorrection'
 
-/** 更正 or 撤回 of any thing: what changes, what follows from it, why, and who approves. */
+/** 更正 or 撤回 of any entity: what changes, what follows from it, why, and who approves. */
 const page = usePage(() => word.value)
 const [router, session, uploads] = [useRouter(), useSession(), gatherUploads()]
 const first = { field: String(page.route.query.field ?? ''), withdraws: Boolean(page.route.query.withdraw) }

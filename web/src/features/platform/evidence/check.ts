@@ -14,5 +14,5 @@ async function answerOf(path: string): Promise<Response> {
 export const fetchBundle = async (objectType: string, objectId: string) =>
   (await answerOf(`/api/evidence/${encodeURIComponent(objectType)}/${encodeURIComponent(objectId)}/bundle`)).blob()
 
-/** The published keys of this house's log. */
+/** The published keys of this installation's evidence log. */
 export const fetchKeys = async () => (await (await answerOf('/api/log/keys')).text()).split('\n').filter(Boolean)

@@ -7,7 +7,7 @@ import { declaredWith } from '@/frame/catalogue'
 import { useNow } from '@/ui/useNow'
 import { useInbox, waitingAt } from './boxes'
 
-/** Above a list: those of its things that wait for the reader. The most pressing is shown, with its step. */
+/** Above a list: those of its entities that wait for the reader. The most pressing is shown, with its step. */
 const [route, inbox, now] = [useRoute(), useInbox(), useNow()]
 const whole = ref(false)
 const listed = computed(() => route.path !== '/' && declaredWith(route.path) !== undefined)

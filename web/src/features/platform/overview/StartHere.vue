@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { useSession } from '@/frame/session'
 
-/** The first steps of a house without a logger, in the place of what is to be done. */
+/** The first steps for an installation without a logger, shown in place of the work to be done. */
 const session = useSession()
 const steps = [
   { title: '登记企业和排放口', detail: '从现有的表格导入，或者逐家新增', duty: 'editSources', path: '/sources/import', act: '导入表格' },

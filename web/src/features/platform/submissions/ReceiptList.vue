@@ -4,7 +4,7 @@ import { useSession } from '@/frame/session'
 import ListPage from '@/ui/ListPage.vue'
 import { plantColumn } from './plantColumn'
 
-/** One receipt for each thing that the enterprise stated. */
+/** One receipt for each statement of the enterprise. */
 type Row = RowOf<'/api/receipts'>
 const session = useSession()
 const looks = { filledBy: { text: (row: Row) => row.filledBy, none: '同签署人' } }

@@ -10,7 +10,7 @@ import { useLoad } from '@/ui/useLoad'
 const page = usePage(() => load.data.value?.receipt.number)
 const id = page.param('id')
 const load = useLoad(() => get(`/api/receipts/${id}`))
-// The check page of this house, under whatever address the console was opened.
+// The check page of this installation, under whatever address the console was opened.
 const checkPath = (address: string) => new URL(address).pathname + new URL(address).search
 const print = () => window.print()
 </script>

@@ -8,7 +8,7 @@ import { dateText, dayText, plainText, shortText, today, toMillis } from '@/ui/w
 import { aboutOf, clockOf, leadOf } from './rows'
 import { routineOf, type Signing, type SigningRow } from './useSigning'
 
-/** One thing to sign: who waits and until when, the paragraph to decide by, and the act. The title opens it. */
+/** One item to sign: who waits and until when, the paragraph to decide by, and the action. The title opens the item. */
 const props = defineProps<{ row: SigningRow, signing: Signing }>()
 const now = useNow()
 const routine = computed(() => routineOf(props.row))

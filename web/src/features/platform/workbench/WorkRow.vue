@@ -5,7 +5,7 @@ import { useNow } from '@/ui/useNow'
 import { dayText, shortText, today } from '@/ui/words'
 import { aboutOf, clockOf, leadOf, whoseOf, type Row } from './rows'
 
-/** One row: its time, what is wrong, and the act. `looks` is for matters that wait for others, `past` for those that the reader has handled. */
+/** One row: its time, what is wrong, and the action. `looks` is for matters that wait for others, `past` for those that the reader has handled. */
 const props = defineProps<{ row: Row, first?: boolean, looks?: boolean, past?: boolean }>()
 defineEmits<{ done: [] }>()
 const now = useNow()

@@ -13,7 +13,7 @@ export interface Row {
   lead: string
   about: string
   tag?: string
-  /** The button, and where it leads; `many` takes that act on all at once, the usual one where it is empty. */
+  /** The button's label, and where it leads; `many` takes that action on all at once, the usual action where it is empty. */
   word: string
   path?: string
   many?: string

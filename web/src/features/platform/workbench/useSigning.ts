@@ -6,7 +6,7 @@ import { sayDone } from '@/ui/say'
 
 export type SigningRow = Schemas['ListSigningRow']
 
-/** The act by which a row is signed without opening it; undefined for one that has to be opened. */
+/** The action by which a row is signed without opening it; undefined for a row that has to be opened. */
 export const routineOf = ({ brief, barred }: SigningRow) => (brief?.warning || barred ? undefined : brief?.routine ?? undefined)
 
 /** Rows that have something in common, in their order. */
@@ -16,7 +16,7 @@ export function groupsOf(rows: readonly SigningRow[], keyOf: (row: SigningRow) =
 
 const CHANGED = '您勾选以后，这一件有了改动。请重新看过再签。'
 
-/** What the head has ticked, and signing it through the acts on many. Each thing is sent with the version whose paragraph he was shown. */
+/** The rows that the head has ticked, and signing them through the bulk actions. Each entity is sent with the version whose paragraph he was shown. */
 export function useSigning(rows: Readonly<Ref<readonly SigningRow[]>>, reload: () => Promise<void>) {
   const ticked = shallowRef<readonly SigningRow[]>([])
   /** What was not signed, and why. */

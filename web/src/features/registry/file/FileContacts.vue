@@ -8,7 +8,7 @@ import type { Entry } from './entries'
 
 /** 联系人: whom to ring. */
 const props = defineProps<{ source: Source, firm: boolean, entries: readonly Entry[] }>()
-// Said once, it stands for the other numbers of this file too; the trail keeps it with each.
+// The reason is given once and holds for the other numbers of this file too; the audit log records it with each.
 const reason = ref('')
 
 /** `key` is the id of the entry that holds the number, or of the source itself. */

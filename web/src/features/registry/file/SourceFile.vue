@@ -89,7 +89,7 @@ async function save(form: 'pdf' | 'docx') {
   await act(() => (form === 'pdf' ? download(`/api/sources/${id}/dossier/pdf`, asOf.value) : download(`/api/sources/${id}/dossier`, asOf.value)))
   saving.value = false
 }
-/** What it discharges, where that is one thing. */
+/** What the source discharges, where that is a single element. */
 const element = computed(() => {
   const media = new Set(load.data.value?.outlets.map(outlet => outlet.medium))
   return media.size === 1 ? [...media][0] : undefined

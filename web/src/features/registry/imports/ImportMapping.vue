@@ -42,7 +42,7 @@ const unitsOf = (heading: SheetView['headings'][number]) =>
   (heading.hasUnit ? [] : props.view.columns.find(one => one.title === chosen.value[heading.at])?.units ?? [])
 const withUnits = computed(() => props.view.headings.filter(one => unitsOf(one).length > 1))
 
-// A fact that stays as it was found is found anew for each sheet.
+// A detected value that the user leaves unchanged is detected anew for each sheet.
 const confirm = () => emit('confirm', {
   choices: props.view.headings.map(one =>
     ({ at: one.at, column: chosen.value[one.at] || null, unit: unitsOf(one).find(unit => unit === units.value[one.at]), skip: chosen.value[one.at] === '' })),

@@ -3,7 +3,7 @@ import { words } from '@/api/words'
 import type { MapPoint } from '@/ui/map/points'
 import type { StateWord, Tone } from '@/ui/tone'
 
-/** One thing at a place: a clue, a task, an outlet. */
+/** One entity at a place: a clue, a task, an outlet. */
 export interface MarkItem {
   title: string
   kind: string
@@ -103,14 +103,14 @@ export const layers: Layer[] = [
 
 const grave: Tone[] = ['bad', 'orange', 'near', 'blue', 'accent']
 
-/** A thing as it stood in an hour of the day; as it is now when no hour is asked about. */
+/** An entity as it stood in an hour of the day; as it is now when no hour is given. */
 export function at(item: MarkItem, hour: number | undefined): MarkItem {
   if (!item.hours || hour === undefined) return item
   const state = item.hours[hour] ?? words.LatestState.missing
   return { ...item, word: state.word, tone: state.tone ?? 'plain' }
 }
 
-/** A mark as the map draws it, in the colour of the gravest thing there. */
+/** A mark as the map draws it, in the colour of the gravest entity there. */
 export function pointOf(mark: Mark, layer: Layer, hour?: number): MapPoint {
   const items = mark.items.map(item => at(item, hour))
   const rank = (tone: Tone) => (grave.indexOf(tone) + grave.length + 1) % (grave.length + 1)

@@ -24,7 +24,7 @@ const { given, give, send, unsent, problem } = useAnswers(id, props.paper.questi
 const over = computed(() => left.value === 0 || problem.value?.code === 'sitting-over')
 const answered = computed(() => given.filter(text => text.trim()).length)
 
-// At the end the house hands in by itself; the pages ask for the result at different moments.
+// At the end the server hands the paper in by itself; the pages ask for the result at different moments.
 useIntervalFn(count, 250)
 useIntervalFn(() => { if (over.value) void props.reload() }, 8_000 + Math.random() * 8_000)
 

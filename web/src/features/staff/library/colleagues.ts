@@ -10,7 +10,7 @@ const offers = {
   keepStaffFiles: () => get('/api/experts/candidates'),
 }
 
-/** Everybody on post in the city, for a form of this duty; nobody for whoever lacks it. */
+/** Everybody on post in the city, for a form that needs this permission; nobody for a user who lacks it. */
 export function useColleagues(duty: keyof typeof offers) {
   const { data } = useLoad(offers[duty], useSession().may(duty))
   return computed<Choices>(() => Object.fromEntries(data.value?.map(one => [one.id, `${one.name}（${one.unit}）`]) ?? []))

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import type { SheetLine } from './marks'
 
-/** What the house counts for an item, against what the item asks. */
+/** What the program counts for an item, against what the item requires. */
 defineProps<{ line: SheetLine }>()
 </script>
 

@@ -5,7 +5,7 @@ export type SheetLine = Schemas['ReadUnitSheetLine']
 /** What is typed, by the code of its item. */
 export type Marks = Record<string, { points: number | null, note: string }>
 
-/** An earlier score stays; else what the house suggests stands there, and what it cannot count stays empty. */
+/** An earlier score stays; else the program's suggestion is filled in, and what it cannot count stays empty. */
 export const firstMarks = (lines: readonly SheetLine[]): Marks => Object.fromEntries(lines.map(({ item, reading, points, note }) => {
   const suggested = reading?.suggested ?? null
   const why = suggested !== null && suggested < item.worth ? reading!.words : ''

@@ -18,6 +18,6 @@ export async function roll() {
 export const amongPeople = (people: readonly Colleague[]): Fit[string] =>
   ({ kind: 'choice', choices: Object.fromEntries(people.map(one => [one.id, `${one.name} · ${one.organisation}`])) })
 
-/** The same among things that have a code and a name. */
+/** A choice field for items that have a code and a name. */
 export const among = (things: readonly { code: string, name: string }[]): Fit[string] =>
   ({ kind: 'choice', choices: Object.fromEntries(things.map(one => [one.code, one.name])) })
